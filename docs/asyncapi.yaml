@@ -973,7 +973,7 @@ components:
             paymentDueAt: "2026-01-02T03:30:00Z"
     WayToPayChosen:
       name: WayToPayChosen
-      description: "The customer will pay at pick-up or by transfer, and the stock is held until the deadline. It is sent again if the customer changes the way."
+      description: "The customer will pay at pick-up or by transfer, and the stock is held until the deadline. It is sent again if the customer changes the payment method."
       headers:
         type: object
         properties:

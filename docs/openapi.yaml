@@ -8077,7 +8077,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Save the ways of paying
+      summary: Save the payment methods
       tags:
       - Settings
   /api/shipments/imports:

@@ -38,7 +38,7 @@ laterSlots.Ended = laterPart((later) => later.Ended);
 laterSlots.MissingAddress = laterPart((later) => later.MissingAddress);
 laterSlots.OnHold = laterPart((later) => later.OnHold);
 laterSlots.PaymentInstructions = laterPart((later) => later.PaymentInstructions);
-laterSlots.WayChoice = laterPart((later) => later.WayChoice);
+laterSlots.MethodChoice = laterPart((later) => later.MethodChoice);
 
 const page = <Router routes={routes} NotFound={NotFoundPage} />;
 

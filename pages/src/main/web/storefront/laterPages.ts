@@ -63,7 +63,7 @@ export { Ended } from "./order/Ended";
 export { MissingAddress } from "./order/MissingAddress";
 export { OnHold } from "./order/OnHold";
 export { PaymentInstructions } from "./order/PaymentInstructions";
-export { WayChoice } from "./order/WayChoice";
+export { MethodChoice } from "./order/MethodChoice";
 export { Aftermath } from "./release/Aftermath";
 export { Choice, EnterAgain } from "./release/Choice";
 export { InLottery, LotReceipt } from "./release/InLottery";

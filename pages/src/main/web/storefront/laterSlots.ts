@@ -11,7 +11,7 @@ export type Pricing = { goods: Goods; onQuote: (quote: Api["DeliveryQuote"] | un
 
 export type AddressProps = { pricing?: Pricing | undefined };
 
-export type WayProps = OrderProps & {
+export type MethodProps = OrderProps & {
   total: number;
   /** The form with the choice of pick-up or delivery, if the customer has not chosen yet. */
   form: RefObject<HTMLFormElement>;
@@ -37,7 +37,7 @@ export const laterSlots: {
   MissingAddress: ComponentType<OrderProps>;
   OnHold: ComponentType<OrderProps>;
   PaymentInstructions: ComponentType<InstructionsProps>;
-  WayChoice: ComponentType<WayProps>;
+  MethodChoice: ComponentType<MethodProps>;
 } = {
   AddressFields: () => null,
   AddToBox: () => null,
@@ -46,5 +46,5 @@ export const laterSlots: {
   MissingAddress: () => null,
   OnHold: () => null,
   PaymentInstructions: () => null,
-  WayChoice: () => null,
+  MethodChoice: () => null,
 };

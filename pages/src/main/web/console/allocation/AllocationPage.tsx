@@ -23,7 +23,7 @@ import { ItemTable, useChosenItem, WineTitle } from "../release/ItemTable";
 import { Rows } from "../Rows";
 import { EarningsLink } from "../reports/EarningsLink";
 import { Section } from "../Section";
-import { SaleWayFields, useWaysForSales, waysOf } from "../settings/WayFields";
+import { SaleMethodFields, useMethodsForSales, methodsOf } from "../settings/PaymentMethodFields";
 import { text } from "../text";
 import { AllocationState } from "./AllocationsPage";
 import { isRunning } from "./isRunning";
@@ -354,7 +354,7 @@ function Changes({ allocation, item, reload }: ItemProps) {
 function SharedChanges({ allocation, reload }: Props) {
   const { id } = allocation;
   const words = text.allocation;
-  const hasChoiceOfWays = useWaysForSales().length > 0;
+  const hasChoiceOfMethods = useMethodsForSales().length > 0;
   return (
     <div class="actions">
       <Action
@@ -370,19 +370,19 @@ function SharedChanges({ allocation, reload }: Props) {
       >
         <MessageField value={allocation.message} />
       </Action>
-      {hasChoiceOfWays && (
+      {hasChoiceOfMethods && (
         <Action
-          title={text.settings.ways.choose}
+          title={text.settings.methods.choose}
           button={text.save}
           done={text.saved}
           action={async (fields) => {
             await call("PATCH", apiPath("/api/events/{id}", { id }), {
-              body: { waysToPay: waysOf(fields) },
+              body: { waysToPay: methodsOf(fields) },
             });
             await reload();
           }}
         >
-          <SaleWayFields of={allocation.waysToPay} />
+          <SaleMethodFields of={allocation.waysToPay} />
         </Action>
       )}
     </div>

@@ -11,7 +11,7 @@ import { ItemFields, NameAndMinimum } from "../release/ItemFields";
 import { itemOf, typedPlanOf, type TypedPlan } from "../release/plan";
 import { nameOf } from "../release/useWine";
 import { Section } from "../Section";
-import { SaleWayFields, waysOf } from "../settings/WayFields";
+import { SaleMethodFields, methodsOf } from "../settings/PaymentMethodFields";
 import { text } from "../text";
 import { LeftoverChoice, leftoverOf } from "./LeftoverChoice";
 import { MessageField } from "./MessageField";
@@ -38,7 +38,7 @@ export function NewAllocationPage() {
       startsAt: instantOf(startsAt || thisMinute()),
       endsAt: instantOf(endsAt!),
       leftover: leftoverOf(leftover!),
-      ...(fields["ways"] && { waysToPay: waysOf(fields) }),
+      ...(fields["ways"] && { waysToPay: methodsOf(fields) }),
       ...(message && { message }),
     });
     go(`${paths.allocations}/${id}`);
@@ -70,7 +70,7 @@ export function NewAllocationPage() {
             />
           </div>
           <LeftoverChoice />
-          <SaleWayFields />
+          <SaleMethodFields />
           <NameAndMinimum form={form} />
           <MessageField />
           <Failure of={problem} />

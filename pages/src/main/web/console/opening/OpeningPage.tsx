@@ -85,7 +85,7 @@ export function OpeningPage() {
             {mail.data && mail.data.provider !== "NONE" && <TestMailForm onSent={mail.reload} />}
           </Step>
           <Step {...step("payments")}>
-            <a href={paths.orderSettings}>{text.settings.ways.choose}</a>
+            <a href={paths.orderSettings}>{text.settings.methods.choose}</a>
             <AskAgain ask={provider.reload} label={words.askProvider} />
           </Step>
           <Step {...step("ageCheck")}>

@@ -74,10 +74,10 @@ export function mail(test: Loaded<Api["MailTest"]>): Verdict {
 
 /** A provider is tested only if the shop has one and offers it. */
 export function payments({ gaps, settings }: Checklist, status: Loaded<ProviderStatus>) {
-  if (gaps.includes("WAYS_TO_PAY")) return toDo(words.noWayToPay);
+  if (gaps.includes("WAYS_TO_PAY")) return toDo(words.noPaymentMethod);
   const ways = settings.waysToPay.offered.map(({ way }) => way);
   return ways.includes("PROVIDER") && status.data?.state !== "NOT_SET_UP"
-    ? ofProvider(status, words.noWayToPay, "WINEMALL_PAYMENTS_")
+    ? ofProvider(status, words.noPaymentMethod, "WINEMALL_PAYMENTS_")
     : done(words.withoutProvider);
 }
 

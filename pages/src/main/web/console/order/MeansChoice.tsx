@@ -5,8 +5,8 @@ export type Means = Api["MoneyEntry"]["means"];
 
 export const MeansChoice = ({ initial }: { initial?: Means | undefined }) => (
   <fieldset class="row">
-    <legend>{text.direct.paidWith}</legend>
-    {Object.entries(text.direct.means).map(([means, label]) => (
+    <legend>{text.offline.paidWith}</legend>
+    {Object.entries(text.offline.means).map(([means, label]) => (
       <label class="check" key={means}>
         <input
           type="radio"

@@ -9,7 +9,7 @@ import { text } from "../text";
 import { onlyReads } from "../staff";
 import { OrderLink } from "./OrdersPage";
 
-const words = text.direct;
+const words = text.offline;
 
 /** The money that staff have recorded for an order. A withdrawn entry stays in the list. */
 export function MoneyEntries({ order, reload }: { order: Order; reload: () => Promise<void> }) {
@@ -23,7 +23,7 @@ export function MoneyEntries({ order, reload }: { order: Order; reload: () => Pr
     await reload();
   };
   return (
-    <Section title={words.ways[way]}>
+    <Section title={words.methods[way]}>
       {reinstates && (
         <p>
           {words.reinstates} <OrderLink id={reinstates} />

@@ -19,7 +19,7 @@ import { ReplacementForm } from "./Replacements";
 import { CustomerMessage, Reason } from "../Board";
 import { TextArea } from "../TextArea";
 import { takeStep, type Step } from "./takeStep";
-import { WayForCaller } from "./WayForCaller";
+import { PaymentMethodForCaller } from "./PaymentMethodForCaller";
 
 export const GONE_OUT: OrderStatus[] = ["COLLECTED", "SHIPPING", "DELIVERED"];
 const PAID: OrderStatus[] = ["PREPARING", "READY", ...GONE_OUT];
@@ -195,7 +195,7 @@ export function OrderActions({ order, withdrawals, reload }: Props) {
       <GiveMoneyBack order={order} onChange={reload} />
       <Reinstate order={order} onChange={reload} />
       {has("SUPPORT") && order.status === "NOTPAYED" && order.fulfilment && (
-        <WayForCaller order={order} reload={reload} />
+        <PaymentMethodForCaller order={order} reload={reload} />
       )}
       {has("SUPPORT") &&
         PAID.includes(order.status) &&

@@ -10,7 +10,7 @@ import { may, onlyReads } from "../staff";
 import { text } from "../text";
 import { Accounts } from "./Accounts";
 import { deadlineOf } from "./Disputes";
-import { DirectPaymentRows } from "./DirectPaymentRows";
+import { OfflinePaymentRows } from "./OfflinePaymentRows";
 import { column } from "./moneyColumns";
 import { OrderLink } from "./OrdersPage";
 import { RefundActions, RefundBadge } from "./Refunds";
@@ -56,8 +56,8 @@ export const PaymentsPage = () => (
       none={text.noOpenRefunds}
       isPaged
     />
-    <DirectPaymentRows
-      title={text.direct.surplusList}
+    <OfflinePaymentRows
+      title={text.offline.surplusList}
       filter={{ state: "SURPLUS" }}
       columns={[
         column.order,
@@ -67,8 +67,8 @@ export const PaymentsPage = () => (
         ...unlessReadOnly(column.giveBack),
       ]}
     />
-    <DirectPaymentRows
-      title={text.direct.missingList}
+    <OfflinePaymentRows
+      title={text.offline.missingList}
       filter={{ state: "MISSING" }}
       columns={[
         column.order,
@@ -87,7 +87,7 @@ const LOOKS = { REFUNDING: "", REFUNDED: "success", FAILED: "danger" };
 
 /** Online charges of orders that were paid in another way. Most shops never have one. */
 function SecondPayments() {
-  const words = text.direct.secondPayments;
+  const words = text.offline.secondPayments;
   const path = apiPath("/api/payments/second-payments", { size: 20 });
   const loaded = useLoaded(path, () => 15_000);
   if (!loaded.data?.content.length) return null;
@@ -106,7 +106,7 @@ function SecondPayments() {
         },
         { title: text.at, cell: ({ foundAt }) => <Since at={foundAt} />, isAmount: true },
       ]}
-      none={text.direct.none}
+      none={text.offline.none}
     />
   );
 }
@@ -116,7 +116,7 @@ const useCount = (path: ListPath) =>
 
 /** Lists the money that staff have to return or to look out for, as links. */
 export function useMoneyTasks(): [href: string, label: string][] {
-  const words = text.direct.tasks;
+  const words = text.offline.tasks;
   const refunds = useCount(apiPath("/api/payments/refunds", { state: "DUE", size: 1 }));
   const surplus = useCount(apiPath("/api/direct-payments", { state: "SURPLUS", size: 1 }));
   const missing = useCount(apiPath("/api/direct-payments", { state: "MISSING", size: 1 }));

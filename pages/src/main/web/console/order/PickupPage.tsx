@@ -17,7 +17,7 @@ import { Rows, type Column } from "../Rows";
 import { Section } from "../Section";
 import { text } from "../text";
 import { storeOf } from "./Destination";
-import { DirectPaymentRows } from "./DirectPaymentRows";
+import { OfflinePaymentRows } from "./OfflinePaymentRows";
 import { column } from "./moneyColumns";
 import { MeansChoice, type Means } from "./MeansChoice";
 import { OrderLink, winesOf } from "./OrdersPage";
@@ -86,8 +86,8 @@ export function PickupPage() {
         none={text.noPickups}
         isPaged
       />
-      <DirectPaymentRows
-        title={text.direct.awaitedAtPickup}
+      <OfflinePaymentRows
+        title={text.offline.awaitedAtPickup}
         filter={{ state: "AWAITED", way: "AT_PICKUP" }}
         columns={[
           column.customer,
@@ -147,14 +147,14 @@ function HandOver({ order: found, code, stores }: HandOverProps) {
       <Recipient order={order} customer={customer?.name} stores={stores} />
       {isDone ? (
         <p class="notice success" role="status">
-          {amount > 0 && text.direct.taken({ amount: money(amount) })} {text.handedOver}
+          {amount > 0 && text.offline.taken({ amount: money(amount) })} {text.handedOver}
         </p>
       ) : (
         <form class="stack" onSubmit={handOver}>
           {amount > 0 && (
             <>
               <p class="notice warning">
-                <strong>{text.direct.take({ amount: money(amount) })}</strong>
+                <strong>{text.offline.take({ amount: money(amount) })}</strong>
               </p>
               <MeansChoice />
             </>
@@ -175,11 +175,11 @@ function HandOver({ order: found, code, stores }: HandOverProps) {
           <Failure of={problem} />
           {problem && order.directPayment && (
             <p>
-              <strong>{text.direct.keepWine}</strong>
+              <strong>{text.offline.keepWine}</strong>
             </p>
           )}
           <button class="button primary" aria-disabled={isBusy}>
-            {amount > 0 ? text.direct.payAndHandOver : text.handOverNow}
+            {amount > 0 ? text.offline.payAndHandOver : text.handOverNow}
           </button>
         </form>
       )}

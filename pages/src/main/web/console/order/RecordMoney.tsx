@@ -12,7 +12,7 @@ import { text } from "../text";
 import { MeansChoice, type Means } from "./MeansChoice";
 import { shortId } from "./OrdersPage";
 
-const words = text.direct;
+const words = text.offline;
 
 /** `onChange` gets the order as it is afterwards. */
 type Props = { order: Order; onChange: (order: Order) => unknown; isMain?: boolean };

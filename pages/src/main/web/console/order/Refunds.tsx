@@ -99,18 +99,18 @@ export function RefundActions({ refund: { id, state, amount }, orderId, done }: 
   if (state === "DUE") {
     return (
       <Action
-        title={text.direct.recordRefund}
-        button={text.direct.recordNow}
-        done={text.direct.givenBack}
+        title={text.offline.recordRefund}
+        button={text.offline.recordNow}
+        done={text.offline.givenBack}
         action={post("settlement")}
         onOpen={() => setOpened(true)}
       >
         <div role="status">
           {order.data?.directPayment?.inDoubt && (
-            <p class="notice warning">{text.direct.inDoubt}</p>
+            <p class="notice warning">{text.offline.inDoubt}</p>
           )}
         </div>
-        <p>{text.direct.refundDetail({ amount: money(amount) })}</p>
+        <p>{text.offline.refundDetail({ amount: money(amount) })}</p>
         <SettlementField />
       </Action>
     );

@@ -6,7 +6,7 @@ import { text } from "../text";
 import { column } from "./moneyColumns";
 import { useOrderSearch } from "./useOrderSearch";
 
-const words = text.direct;
+const words = text.offline;
 
 /**
  * Staff compare their bank statement with the awaited transfers. The search covers all orders,

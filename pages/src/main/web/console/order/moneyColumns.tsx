@@ -8,7 +8,7 @@ import { OrderState } from "./OrderState";
 import { GiveMoneyBack, RecordMoney, Reinstate } from "./RecordMoney";
 
 const amountColumn = (name: "missing" | "surplus"): Column<Order> => ({
-  title: text.direct[name],
+  title: text.offline[name],
   cell: ({ directPayment }) => (directPayment?.[name] ? money(directPayment[name]) : "–"),
   isAmount: true,
 });
@@ -21,7 +21,7 @@ export const column = {
   missing: amountColumn("missing"),
   surplus: amountColumn("surplus"),
   deadline: {
-    title: text.direct.deadline,
+    title: text.offline.deadline,
     cell: ({ paymentDueAt }) => paymentDueAt && deadline(paymentDueAt),
   },
   record: {
@@ -33,7 +33,7 @@ export const column = {
           <Reinstate order={order} onChange={update} />
         </div>
       ) : (
-        text.direct.notChosen
+        text.offline.notChosen
       ),
   },
   giveBack: {

@@ -3,7 +3,7 @@ import { Field } from "../../common/Field";
 import { number } from "../../common/format";
 import { shop } from "../../common/shop";
 import { useGroups } from "../customer/groups";
-import { SaleWayFields } from "../settings/WayFields";
+import { SaleMethodFields } from "../settings/PaymentMethodFields";
 import { text } from "../text";
 import { BallotFields } from "./BallotFields";
 import { ItemFields, NameAndMinimum } from "./ItemFields";
@@ -39,7 +39,7 @@ export function PlanFields({ form }: Props) {
           {!hasSeveral && <NameAndMinimum form={form} />}
         </div>
       </details>
-      <WaysToPay form={form} />
+      <PaymentMethods form={form} />
     </>
   );
 }
@@ -81,7 +81,7 @@ export const OpenedFields = ({ form, quantity }: Props & { quantity: number }) =
     )}
     <TimeField {...bound(form, "endsAt")} label={text.closes} required />
     <PaymentWindow form={form} />
-    <WaysToPay form={form} />
+    <PaymentMethods form={form} />
   </>
 );
 
@@ -133,8 +133,11 @@ function EarlyAccess({ form }: Props) {
   );
 }
 
-const WaysToPay = ({ form }: Props) => (
-  <SaleWayFields of={form.typed.waysToPay} onChoose={(waysToPay) => form.change({ waysToPay })} />
+const PaymentMethods = ({ form }: Props) => (
+  <SaleMethodFields
+    of={form.typed.waysToPay}
+    onChoose={(waysToPay) => form.change({ waysToPay })}
+  />
 );
 
 const PaymentWindow = ({ form }: Props) => (

@@ -138,10 +138,13 @@ function Details({ of: report }: { of: Report }) {
       )}
       {ways.some(({ way }) => way !== "PROVIDER") && (
         <Ranking
-          title={words.byWay}
-          subject={words.way}
+          title={words.byMethod}
+          subject={words.method}
           count={ways.length}
-          rows={ways.map(({ way, figures }) => ({ name: text.settings.ways.names[way], figures }))}
+          rows={ways.map(({ way, figures }) => ({
+            name: text.settings.methods.names[way],
+            figures,
+          }))}
         />
       )}
       <Ranking

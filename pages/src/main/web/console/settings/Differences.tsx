@@ -48,7 +48,7 @@ function Value({ section, field, of }: { section: SectionName; field: string; of
       />
     );
   if (section === "WAYS_TO_PAY" && field === "offered" && of)
-    return <>{(of as Api["OfferedWay"][]).map(wayInWords).join("; ")}</>;
+    return <>{(of as Api["OfferedWay"][]).map(methodInWords).join("; ")}</>;
   return <>{inWords(field, of)}</>;
 }
 
@@ -58,8 +58,8 @@ const versions = (of: ByLanguage) =>
 const storeInWords = ({ name, address, hours, licence, closed }: Api["PickupStore"]) =>
   `${versions(name)} (${[versions(address), versions(hours), licence, closed && words.closed].filter(Boolean).join("; ")})`;
 
-const wayInWords = ({ way, groupIds }: Api["OfferedWay"]) =>
-  words.ways.forGroups({ way: words.ways.names[way], count: groupIds.length });
+const methodInWords = ({ way, groupIds }: Api["OfferedWay"]) =>
+  words.methods.forGroups({ method: words.methods.names[way], count: groupIds.length });
 
 function zoneInWords({ name, countries, postalCodes, prices, freeFrom }: Api["DeliveryZone"]) {
   const parts = [

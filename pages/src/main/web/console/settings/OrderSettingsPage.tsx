@@ -4,12 +4,12 @@ import { text } from "../text";
 import { DAY, DurationField, durationOf, HOUR, MINUTE } from "./controls";
 import { SettingsBoard, SettingsForm } from "./SettingsForm";
 import type { Settings } from "./values";
-import { ShopWayFields, shopWaysOf } from "./WayFields";
+import { ShopMethodFields, shopMethodsOf } from "./PaymentMethodFields";
 
 const words = text.settings;
 const WEEK = 7 * DAY;
 
-/** The ways and times to pay, the limits of unpaid orders, VAT and the age check. */
+/** The payment methods, the times to pay, the limits of unpaid orders, VAT and the age check. */
 export const OrderSettingsPage = () => (
   <SettingsBoard title={text.areas.orderSettings}>
     {(latest) => (
@@ -17,9 +17,9 @@ export const OrderSettingsPage = () => (
         <SettingsForm
           latest={latest}
           section="WAYS_TO_PAY"
-          valueOf={(fields) => shopWaysOf(fields, latest.view.settings.waysToPay)}
+          valueOf={(fields) => shopMethodsOf(fields, latest.view.settings.waysToPay)}
         >
-          {(settings) => <ShopWayFields of={settings} />}
+          {(settings) => <ShopMethodFields of={settings} />}
         </SettingsForm>
         <SettingsForm latest={latest} section="TIMES_TO_PAY" valueOf={timesOf}>
           {({ timesToPay }) => <TimeFields times={timesToPay} />}

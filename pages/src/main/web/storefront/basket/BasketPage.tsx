@@ -4,7 +4,7 @@ import { messages } from "../../messages";
 import { orderTexts } from "../../messages/later";
 import { money } from "../../common/format";
 import { Page } from "../../common/Page";
-import { offersDirectPayment } from "../../common/shop";
+import { canPayOffline } from "../../common/shop";
 import { Label } from "../../common/pictures";
 import { useLoaded } from "../../common/useLoaded";
 import { BuyerRights } from "../BuyerRights";
@@ -35,7 +35,7 @@ export function BasketPage() {
           <section class="stack" aria-label={text.order}>
             <p class="notice">{text.notReserved}</p>
             <Checkout lines={lines} />
-            <p class="soft">{orderTexts.checkout.promise({ offersDirectPayment })}</p>
+            <p class="soft">{orderTexts.checkout.promise({ canPayOffline })}</p>
             <BuyerRights isCheckout />
           </section>
         </>

@@ -3,7 +3,7 @@ import { messages } from "../../messages";
 import { announce } from "../../common/announce";
 import { Countdown, useSecondsLeft } from "../../common/Countdown";
 import { deadline, duration } from "../../common/format";
-import { offersDirectPayment } from "../../common/shop";
+import { canPayOffline } from "../../common/shop";
 import { Tally } from "../../common/Tally";
 import { Failure } from "../../common/Failure";
 import { BuyerRights } from "../BuyerRights";
@@ -79,7 +79,7 @@ export function AwaitingPayment({
       <p>
         {isDeclined
           ? text.declinedDetail({ due })
-          : offersDirectPayment
+          : canPayOffline
             ? text.chooseBy({ due })
             : isLate
               ? text.lateDetail({ due })
@@ -94,8 +94,8 @@ export function AwaitingPayment({
       )}
       {fields}
       <div class="row">
-        {offersDirectPayment ? (
-          <laterSlots.WayChoice
+        {canPayOffline ? (
+          <laterSlots.MethodChoice
             order={order}
             reload={reload}
             total={total}

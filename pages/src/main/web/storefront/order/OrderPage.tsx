@@ -38,7 +38,7 @@ function LiveOrder({ id, payment }: { id: string; payment: Payment }) {
 /** Names money that the shop has to give back, that a new order got, or that is missing after a correction. */
 function Balance({ order: { status, directPayment } }: Pick<OrderProps, "order">) {
   const { surplus = 0, missing = 0, reinstatedAs } = directPayment ?? {};
-  const text = orderTexts.ways;
+  const text = orderTexts.methods;
   if (surplus > 0) return <p class="notice">{text.surplus({ amount: money(surplus) })}</p>;
   if (reinstatedAs) {
     return (

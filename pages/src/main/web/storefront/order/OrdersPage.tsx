@@ -112,7 +112,7 @@ function Badge({ order }: { order: Order }) {
       </span>
       {seconds > 0 && (
         <a class="button primary" href={`/orders/${order.id}`}>
-          {order.directPayment ? orderTexts.ways.show : text.pay}
+          {order.directPayment ? orderTexts.methods.show : text.pay}
         </a>
       )}
     </>

@@ -12,11 +12,11 @@ import { StatusPanel } from "../StatusPanel";
 import { CancelButton } from "./CancelButton";
 import { numberOf } from "../../common/orderFacts";
 import { UnderWay } from "./UnderWay";
-import { WayChoice } from "./WayChoice";
+import { MethodChoice } from "./MethodChoice";
 
-const text = orderTexts.ways;
+const text = orderTexts.methods;
 
-/** Pick-up or delivery was chosen together with the way of paying. */
+/** Pick-up or delivery was chosen together with the payment method. */
 const NO_FORM = { current: null };
 
 const Fact = ({ name, value }: { name: string; value: string }) => (
@@ -75,7 +75,7 @@ export function PaymentInstructions({ order, reload, problem }: InstructionsProp
           <summary>{text.change}</summary>
           {isChanging && (
             <div class="row">
-              <WayChoice
+              <MethodChoice
                 order={order}
                 reload={reload}
                 total={order.total}

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from "preact";
 import { useMemo } from "preact/hooks";
-import { offersDirectPayment } from "../../common/shop";
+import { canPayOffline } from "../../common/shop";
 import { messages } from "../../messages";
 import type { Entry, SaleEvent, Wine } from "../../common/api";
 import { Countdown, useSecondsLeft } from "../../common/Countdown";
@@ -129,7 +129,7 @@ function Status({
         </button>
         {choice}
         <p class="soft">
-          {text.lottery.sameChance({ price: money(total), offersDirectPayment })} {delivery.note}
+          {text.lottery.sameChance({ price: money(total), canPayOffline })} {delivery.note}
         </p>
       </StatusPanel>
     );
@@ -164,7 +164,7 @@ function Status({
       {choice}
       <Tally count={event.remaining} of={event.quantity} />
       <p class="soft">
-        {text.oneClick({ price: money(total), offersDirectPayment })} {delivery.note}
+        {text.oneClick({ price: money(total), canPayOffline })} {delivery.note}
       </p>
     </StatusPanel>
   );

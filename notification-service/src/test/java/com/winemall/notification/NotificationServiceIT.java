@@ -22,13 +22,13 @@ import com.winemall.contracts.CustomerGroupId;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.Shortage;
 import com.winemall.contracts.Topic;
 import com.winemall.contracts.Topics;
-import com.winemall.contracts.WayToPay;
 import com.winemall.contracts.coupon.CouponEvent.CouponAssigned;
 import com.winemall.contracts.coupon.CouponEvent.CouponQueueLeft;
 import com.winemall.contracts.coupon.CouponEvent.CouponQueued;
@@ -38,7 +38,7 @@ import com.winemall.contracts.order.OrderEvent.OrderCancelRequested;
 import com.winemall.contracts.order.OrderEvent.OrderDelivered;
 import com.winemall.contracts.order.OrderEvent.OrderReady;
 import com.winemall.contracts.order.OrderEvent.OrderShipped;
-import com.winemall.contracts.order.OrderEvent.WayToPayChosen;
+import com.winemall.contracts.order.OrderEvent.PaymentMethodChosen;
 import com.winemall.contracts.order.Parcel;
 import com.winemall.contracts.order.Purchase;
 import com.winemall.contracts.order.QueueEvent;
@@ -1244,16 +1244,16 @@ class NotificationServiceIT {
     }
 
     @Test
-    void a_direct_payment_has_one_reminder_for_its_last_choice_until_the_order_ends() {
+    void an_offline_payment_has_one_reminder_for_its_last_choice_until_the_order_ends() {
         var now = TestClock.now();
         var due = now.plus(Duration.ofDays(3));
         var store = LocalizedText.of("Haeundae");
         var transfer =
-                new WayToPayChosen(
+                new PaymentMethodChosen(
                         order,
                         3,
                         customer,
-                        WayToPay.TRANSFER,
+                        PaymentMethod.TRANSFER,
                         170_000,
                         due,
                         null,
@@ -1262,11 +1262,11 @@ class NotificationServiceIT {
                         null,
                         now);
         var pickup =
-                new WayToPayChosen(
+                new PaymentMethodChosen(
                         order,
                         4,
                         customer,
-                        WayToPay.AT_PICKUP,
+                        PaymentMethod.AT_PICKUP,
                         170_000,
                         due,
                         "012345",

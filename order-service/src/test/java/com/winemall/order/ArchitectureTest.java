@@ -20,7 +20,7 @@ import com.winemall.order.orders.OrderBatches;
 import com.winemall.order.orders.Orders;
 import com.winemall.order.sales.SaleChanges;
 import com.winemall.order.sales.Sales;
-import com.winemall.settings.OfferedWay;
+import com.winemall.settings.OfferedMethod;
 import com.winemall.test.ArchitectureRules;
 import com.winemall.tokens.Grade;
 import org.junit.jupiter.api.Test;
@@ -73,7 +73,7 @@ class ArchitectureTest {
                                             JavaClass.Predicates.belongToAnyOf(
                                                     Grade.class,
                                                     Lottery.class,
-                                                    OfferedWay.class,
+                                                    OfferedMethod.class,
                                                     Wave.class,
                                                     Wave.Kept.class)));
 

@@ -33,7 +33,8 @@ final class EarlierTests implements BeforeEachCallback {
                             "due_at",
                             NEVER,
                             "step <> 'DONE' and (due_at is null or due_at < " + NEVER + ")"),
-                    // The audit reports a reduction that has had a due time for more than a minute.
+                    // The audit reports an adjustment that has had a due time for more than a
+                    // minute.
                     MOVE.formatted("order_reduction", "due_at", "null", "due_at is not null"));
 
     private static String postpone(String table, String column) {

@@ -5,9 +5,9 @@ import static com.fasterxml.jackson.annotation.JsonInclude.Include.ALWAYS;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.winemall.contracts.Language;
 import com.winemall.contracts.LocalizedText;
-import com.winemall.contracts.WayToPay;
+import com.winemall.contracts.PaymentMethod;
 import com.winemall.settings.AdultsOnly;
-import com.winemall.settings.OfferedWay;
+import com.winemall.settings.OfferedMethod;
 import com.winemall.settings.ShopSettings;
 import com.winemall.settings.Trial;
 import java.util.List;
@@ -64,7 +64,7 @@ record ShopView(
         @Nullable String picture,
         @JsonInclude(ALWAYS) boolean open,
         @JsonInclude(ALWAYS) String zone,
-        List<WayToPay> waysToPay) {
+        List<PaymentMethod> waysToPay) {
 
     static ShopView of(ShopSettings settings, Trial trial, String terms, String privacy) {
         var merchant = settings.merchant();
@@ -96,6 +96,6 @@ record ShopView(
                 look.picturePath(),
                 settings.opening().open(),
                 region.zone().getId(),
-                settings.waysToPay().offered().stream().map(OfferedWay::way).toList());
+                settings.paymentMethods().offered().stream().map(OfferedMethod::method).toList());
     }
 }

@@ -75,7 +75,8 @@ final class AsyncApi {
         messages.set("DeadLetter", deadLetter());
         components.putObject("messageTraits").set("cloudEvent", cloudEvent());
         var schemas = components.putObject("schemas");
-        Vocabulary.parts().forEach(part -> schemas.set(part.getSimpleName(), Schemas.ofPart(part)));
+        Vocabulary.parts()
+                .forEach(part -> schemas.set(Vocabulary.nameOf(part), Schemas.ofPart(part)));
         return document;
     }
 

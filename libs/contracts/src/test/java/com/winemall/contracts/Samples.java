@@ -1032,11 +1032,11 @@ final class Samples {
                                 null)));
         add(
                 Topics.ORDER_EVENTS,
-                new OrderEvent.WayToPayChosen(
+                new OrderEvent.PaymentMethodChosen(
                         ORDER,
                         4,
                         CUSTOMER,
-                        WayToPay.AT_PICKUP,
+                        PaymentMethod.AT_PICKUP,
                         939_000,
                         AT,
                         "123456",
@@ -1050,7 +1050,7 @@ final class Samples {
                         ORDER,
                         5,
                         CUSTOMER,
-                        WayToPay.TRANSFER,
+                        PaymentMethod.TRANSFER,
                         942_000,
                         AT,
                         null,
@@ -1060,16 +1060,24 @@ final class Samples {
                 Topics.ORDER_EVENTS,
                 "paid",
                 new OrderEvent.PaymentRequestRevised(
-                        ORDER, 9, CUSTOMER, WayToPay.AT_PICKUP, 39_000, null, "123456", null, AT));
+                        ORDER,
+                        9,
+                        CUSTOMER,
+                        PaymentMethod.AT_PICKUP,
+                        39_000,
+                        null,
+                        "123456",
+                        null,
+                        AT));
         add(Topics.ORDER_EVENTS, new OrderEvent.OrderUpdated(ORDER, 7, AT));
         add(
                 Topics.ORDER_EVENTS,
                 "transfer",
-                new OrderEvent.WayToPayChosen(
+                new OrderEvent.PaymentMethodChosen(
                         ORDER,
                         4,
                         CUSTOMER,
-                        WayToPay.TRANSFER,
+                        PaymentMethod.TRANSFER,
                         939_000,
                         AT,
                         null,

@@ -92,7 +92,7 @@ final class Schemas {
         }
         var plain = PLAIN.get(type);
         if (plain == null) {
-            return reference("components/schemas", ((Class<?>) type).getSimpleName());
+            return reference("components/schemas", Vocabulary.nameOf((Class<?>) type));
         }
         var words = plain.split(":", 2);
         var schema = JSON.createObjectNode().put("type", words[0]);
@@ -109,13 +109,13 @@ final class Schemas {
         if (!schema.has("$ref")) {
             return schema.put("description", description);
         }
-        var wrapped = titled(((Class<?>) type).getSimpleName());
+        var wrapped = titled(Vocabulary.nameOf((Class<?>) type));
         wrapped.putArray("allOf").add(schema);
         return wrapped.put("description", description);
     }
 
     private static ObjectNode describedBy(Class<?> type, ObjectNode schema) {
-        return titled(type.getSimpleName())
+        return titled(Vocabulary.nameOf(type))
                 .setAll(schema)
                 .put("description", DocComment.of(type).text());
     }

@@ -82,7 +82,7 @@ class WireTest {
         Map<String, List<String>> words = new LinkedHashMap<>();
         for (var word : Vocabulary.words()) {
             words.put(
-                    word.getSimpleName(),
+                    Vocabulary.nameOf(word),
                     Arrays.stream(word.getEnumConstants())
                             .map(constant -> JSON.valueToTree(constant).stringValue())
                             .toList());

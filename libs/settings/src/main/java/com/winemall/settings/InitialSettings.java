@@ -2,7 +2,7 @@ package com.winemall.settings;
 
 import com.winemall.contracts.Language;
 import com.winemall.contracts.LocalizedText;
-import com.winemall.contracts.WayToPay;
+import com.winemall.contracts.PaymentMethod;
 import com.winemall.settings.PickupOffer.PickupStore;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -82,7 +82,7 @@ public final class InitialSettings {
                 new AgeRule(shop.adultCheck()),
                 new ShopLanguages(
                         shop.languages().stream().map(InitialSettings::language).toList()),
-                bind(binder, Ways.class).section());
+                bind(binder, Methods.class).section());
     }
 
     private static Language language(String code) {
@@ -180,13 +180,13 @@ public final class InitialSettings {
             @DefaultValue("24h") Duration reservationWindow) {}
 
     @ConfigurationProperties("winemall.ways-to-pay")
-    record Ways(
-            @DefaultValue("PROVIDER") List<WayToPay> offered,
+    record Methods(
+            @DefaultValue("PROVIDER") List<PaymentMethod> offered,
             @DefaultValue("3d") Duration atPickupWithin,
             @DefaultValue("2d") Duration transferWithin,
             @Nullable BankAccount account) {
 
-        Ways {
+        Methods {
             if (account != null) {
                 var advice = "Give the bank, the number and the holder of the account";
                 InvalidSetting.require("winemall.ways-to-pay.account.bank", account.bank(), advice);
@@ -194,7 +194,7 @@ public final class InitialSettings {
                         "winemall.ways-to-pay.account.number", account.number(), advice);
                 InvalidSetting.require(
                         "winemall.ways-to-pay.account.holder", account.holder(), advice);
-            } else if (offered.contains(WayToPay.TRANSFER)) {
+            } else if (offered.contains(PaymentMethod.TRANSFER)) {
                 throw new InvalidSetting(
                         "winemall.ways-to-pay.account",
                         "is needed for transfers",
@@ -202,9 +202,9 @@ public final class InitialSettings {
             }
         }
 
-        WaysToPay section() {
-            return new WaysToPay(
-                    offered.stream().distinct().map(OfferedWay::toAll).toList(),
+        PaymentMethods section() {
+            return new PaymentMethods(
+                    offered.stream().distinct().map(OfferedMethod::toAll).toList(),
                     atPickupWithin,
                     transferWithin,
                     account);

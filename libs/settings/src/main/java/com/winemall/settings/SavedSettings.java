@@ -2,6 +2,7 @@ package com.winemall.settings;
 
 import static java.util.Objects.requireNonNullElse;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import org.jspecify.annotations.Nullable;
 
 /// The sections that the merchant has saved. Its JSON is the document that order-service publishes.
@@ -20,7 +21,7 @@ public record SavedSettings(
         @Nullable CustomerLimits limits,
         @Nullable AgeRule age,
         @Nullable ShopLanguages languages,
-        @Nullable WaysToPay waysToPay) {
+        @JsonProperty("waysToPay") @Nullable PaymentMethods paymentMethods) {
 
     /// Returns the settings in force.
     public ShopSettings over(ShopSettings initial) {
@@ -38,6 +39,6 @@ public record SavedSettings(
                 requireNonNullElse(limits, initial.limits()),
                 requireNonNullElse(age, initial.age()),
                 requireNonNullElse(languages, initial.languages()),
-                requireNonNullElse(waysToPay, initial.waysToPay()));
+                requireNonNullElse(paymentMethods, initial.paymentMethods()));
     }
 }

@@ -11,7 +11,7 @@ public sealed interface Section
                 PickupOffer,
                 Vat,
                 TimesToPay,
-                WaysToPay,
+                PaymentMethods,
                 CustomerLimits,
                 AgeRule,
                 ShopLanguages {}

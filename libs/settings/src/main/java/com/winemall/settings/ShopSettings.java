@@ -1,8 +1,9 @@
 package com.winemall.settings;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.winemall.contracts.CustomerGroupId;
 import com.winemall.contracts.Language;
-import com.winemall.contracts.WayToPay;
+import com.winemall.contracts.PaymentMethod;
 import java.time.ZoneId;
 import java.util.EnumSet;
 import java.util.List;
@@ -26,7 +27,7 @@ public record ShopSettings(
         CustomerLimits limits,
         AgeRule age,
         ShopLanguages languages,
-        WaysToPay waysToPay) {
+        @JsonProperty("waysToPay") PaymentMethods paymentMethods) {
 
     public ConsumerLaw law() {
         return new ConsumerLaw(region.country(), region.zone(), region.withdrawalDays());
@@ -62,30 +63,31 @@ public record ShopSettings(
         return offeredLanguages().contains(wanted) ? wanted : language();
     }
 
-    /// Returns the ways in which a member of these groups can pay. A sale narrows the shop's ways.
-    /// If it would leave none, the shop's ways apply, so that a later change of the settings cannot
-    /// keep its winners from paying.
+    /// Returns the payment methods that a member of these groups can use. A sale narrows the shop's
+    /// methods. If it would leave none, the shop's methods apply, so that a later change of the
+    /// settings cannot keep its winners from paying.
     ///
-    /// @param ofSale empty if the order has no sale, or its sale has the shop's ways
+    /// @param ofSale empty if the order has no sale, or its sale has the shop's methods
     /// @param hasProvider whether a payment provider is set up
-    public Set<WayToPay> waysFor(
-            Set<CustomerGroupId> groups, List<OfferedWay> ofSale, boolean hasProvider) {
-        var ofShop = admitting(groups, waysToPay.offered());
+    public Set<PaymentMethod> paymentMethodsFor(
+            Set<CustomerGroupId> groups, List<OfferedMethod> ofSale, boolean hasProvider) {
+        var ofShop = admitting(groups, paymentMethods.offered());
         if (!hasProvider) {
-            ofShop.remove(WayToPay.PROVIDER);
+            ofShop.remove(PaymentMethod.PROVIDER);
         }
         if (!pickup.offered()) {
-            ofShop.remove(WayToPay.AT_PICKUP);
+            ofShop.remove(PaymentMethod.AT_PICKUP);
         }
         var narrowed = admitting(groups, ofSale);
         narrowed.retainAll(ofShop);
         return narrowed.isEmpty() ? ofShop : narrowed;
     }
 
-    private static Set<WayToPay> admitting(Set<CustomerGroupId> groups, List<OfferedWay> offered) {
-        var ways = EnumSet.noneOf(WayToPay.class);
-        offered.stream().filter(it -> it.admits(groups)).forEach(it -> ways.add(it.way()));
-        return ways;
+    private static Set<PaymentMethod> admitting(
+            Set<CustomerGroupId> groups, List<OfferedMethod> offered) {
+        var methods = EnumSet.noneOf(PaymentMethod.class);
+        offered.stream().filter(it -> it.admits(groups)).forEach(it -> methods.add(it.method()));
+        return methods;
     }
 
     /// Returns these settings with one section replaced. The version stays.
@@ -104,6 +106,6 @@ public record ShopSettings(
                 section instanceof CustomerLimits it ? it : limits,
                 section instanceof AgeRule it ? it : age,
                 section instanceof ShopLanguages it ? it : languages,
-                section instanceof WaysToPay it ? it : waysToPay);
+                section instanceof PaymentMethods it ? it : paymentMethods);
     }
 }

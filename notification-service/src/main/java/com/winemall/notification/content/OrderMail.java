@@ -5,9 +5,9 @@ import com.winemall.contracts.CouponCode;
 import com.winemall.contracts.CouponProblem;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.QuietHours;
 import com.winemall.contracts.Shortage;
-import com.winemall.contracts.WayToPay;
 import com.winemall.contracts.order.TransferAccount;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -150,7 +150,7 @@ public sealed interface OrderMail extends MailContent.AboutOrder {
     ///   settings, whose copy in this service may still be the old one.
     record PaymentRequestRevised(
             OrderId orderId,
-            WayToPay way,
+            PaymentMethod way,
             @Nullable Amount amount,
             @Nullable Instant paymentDueAt,
             @Nullable String code,
@@ -158,22 +158,22 @@ public sealed interface OrderMail extends MailContent.AboutOrder {
             implements OrderMail {
 
         public boolean isOnline() {
-            return way == WayToPay.PROVIDER;
+            return way == PaymentMethod.PROVIDER;
         }
 
         public boolean isByTransfer() {
-            return way == WayToPay.TRANSFER;
+            return way == PaymentMethod.TRANSFER;
         }
 
         public boolean isAtPickup() {
-            return way == WayToPay.AT_PICKUP;
+            return way == PaymentMethod.AT_PICKUP;
         }
     }
 
     /// It names neither the amount nor the store, because they can change while the reminder waits.
     ///
     /// @param code absent for a transfer
-    record DirectPaymentReminder(
+    record OfflinePaymentReminder(
             OrderId orderId, boolean byTransfer, Instant paymentDueAt, @Nullable String code)
             implements OrderMail {}
 

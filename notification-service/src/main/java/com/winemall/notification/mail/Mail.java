@@ -82,7 +82,7 @@ public record Mail(
 
         /// Schedules the reminder to come to the store or to make a transfer. Both take time, so it
         /// is sent a day before the deadline, or after half of a shorter time, and in the daytime.
-        public static Optional<Schedule> ofDirectPaymentReminder(
+        public static Optional<Schedule> ofOfflinePaymentReminder(
                 Instant deadline, ZoneId zone, Instant now) {
             var half = Duration.between(now, deadline).dividedBy(2);
             var lead = half.toDays() > 0 ? Duration.ofDays(1) : half;

@@ -102,7 +102,7 @@ public class OrderReminders implements RetentionPolicyProvider {
     }
 
     /// Withdraws the unsent mails that ask to pay these orders online. Unlike [#settle], this
-    /// leaves room for the reminder of a direct payment.
+    /// leaves room for the reminder of an offline payment.
     public void withdrawRequestsToPay(Collection<OrderId> orders) {
         if (orders.isEmpty()) {
             return;

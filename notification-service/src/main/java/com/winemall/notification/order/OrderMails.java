@@ -3,8 +3,8 @@ package com.winemall.notification.order;
 import com.winemall.audit.order.RepublishedEvent;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.PricedLine;
-import com.winemall.contracts.WayToPay;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.Purchase;
 import com.winemall.contracts.outcome.OrderOutcome;
@@ -64,7 +64,8 @@ final class OrderMails {
                                     new Amount(it.total()),
                                     it.paidAt(),
                                     contract(it.purchase())));
-            case OrderEvent.WayToPayChosen it -> new ToCustomer(it.customerId(), instructions(it));
+            case OrderEvent.PaymentMethodChosen it ->
+                    new ToCustomer(it.customerId(), instructions(it));
             case OrderEvent.PaymentRequestRevised it ->
                     new ToCustomer(it.customerId(), revised(it));
             case OrderEvent.MoneyRecorded it -> moneyRecorded(it);
@@ -190,7 +191,7 @@ final class OrderMails {
                         || event instanceof OrderEvent.ReadinessWithdrawn
                         || event instanceof OrderEvent.WithdrawalRequested
                         || event instanceof OrderEvent.WithdrawalEnded
-                        || event instanceof OrderEvent.WayToPayChosen
+                        || event instanceof OrderEvent.PaymentMethodChosen
                         || event instanceof OrderEvent.PaymentRequestRevised
                         || event instanceof OrderEvent.MoneyRecorded
                         || (event instanceof OrderEvent.OrderPaid paid && paid.again() != null)
@@ -243,7 +244,7 @@ final class OrderMails {
                     OrderEvent.StoreMoved _,
                     OrderEvent.RefundFailed _,
                     OrderEvent.PaymentDisputed _,
-                    OrderEvent.WayToPayChosen _,
+                    OrderEvent.PaymentMethodChosen _,
                     OrderEvent.MoneyRecorded _,
                     OrderEvent.PaymentRequestRevised _,
                     OrderEvent.OrderUpdated _,
@@ -260,18 +261,18 @@ final class OrderMails {
         return new OrderMail.PaymentReminder(completed.orderId(), completed.paymentDueAt());
     }
 
-    static MailContent reminderOf(OrderEvent.WayToPayChosen choice) {
-        return new OrderMail.DirectPaymentReminder(
+    static MailContent reminderOf(OrderEvent.PaymentMethodChosen choice) {
+        return new OrderMail.OfflinePaymentReminder(
                 choice.orderId(),
-                choice.way() == WayToPay.TRANSFER,
+                choice.way() == PaymentMethod.TRANSFER,
                 choice.paymentDueAt(),
                 choice.code());
     }
 
-    private static MailContent instructions(OrderEvent.WayToPayChosen choice) {
+    private static MailContent instructions(OrderEvent.PaymentMethodChosen choice) {
         return new OrderMail.PaymentInstructions(
                 choice.orderId(),
-                choice.way() == WayToPay.TRANSFER,
+                choice.way() == PaymentMethod.TRANSFER,
                 new Amount(choice.amount()),
                 choice.paymentDueAt(),
                 choice.code(),

@@ -3,8 +3,8 @@ package com.winemall.notification.order;
 import com.winemall.audit.order.RepublishedEvent;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.Topics;
-import com.winemall.contracts.WayToPay;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
@@ -95,7 +95,7 @@ class OrderProgressListener extends MailListener<OrderEvent> {
                         .toList());
         only(OrderEvent.StoreMoved.class, events)
                 .forEach(it -> reminders.moveReminder(OrderMails.pickupCauseOf(it), it));
-        replaceReminders(only(OrderEvent.WayToPayChosen.class, events));
+        replaceReminders(only(OrderEvent.PaymentMethodChosen.class, events));
         reminders.postponeRequestsToPay(only(OrderEvent.PaymentPageOpened.class, events));
         reminders.extendPayments(only(OrderEvent.PaymentExtended.class, events));
         reminders.extendPickups(
@@ -119,7 +119,7 @@ class OrderProgressListener extends MailListener<OrderEvent> {
 
     /// Only the last choice of each order gets a reminder. Its cause is the order itself, so that a
     /// payment or the end of the order withdraws it.
-    private void replaceReminders(List<OrderEvent.WayToPayChosen> choices) {
+    private void replaceReminders(List<OrderEvent.PaymentMethodChosen> choices) {
         var latest =
                 choices.stream()
                         .collect(
@@ -133,8 +133,8 @@ class OrderProgressListener extends MailListener<OrderEvent> {
         mails.write(latest.values().stream().flatMap(this::reminderToPay).toList());
     }
 
-    private Stream<Mail> reminderToPay(OrderEvent.WayToPayChosen choice) {
-        return Mail.Schedule.ofDirectPaymentReminder(
+    private Stream<Mail> reminderToPay(OrderEvent.PaymentMethodChosen choice) {
+        return Mail.Schedule.ofOfflinePaymentReminder(
                 choice.paymentDueAt(), shop.get().zone(), clock.instant())
                 .map(schedule ->
                         new Mail(
@@ -233,7 +233,7 @@ class OrderProgressListener extends MailListener<OrderEvent> {
     /// A customer who pays online has often changed the order in its checkout, and is about to pay.
     private Mail.@Nullable Schedule scheduleOf(OrderEvent event) {
         return event instanceof OrderEvent.PaymentRequestRevised it
-                        && it.way() == WayToPay.PROVIDER
+                        && it.way() == PaymentMethod.PROVIDER
                         && it.paymentDueAt() != null
                 ? new Mail.Schedule(
                         Mail.Schedule.afterProvider(clock.instant(), it.paymentDueAt()), null)

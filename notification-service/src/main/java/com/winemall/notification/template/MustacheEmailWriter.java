@@ -3,7 +3,7 @@ package com.winemall.notification.template;
 import static java.util.regex.Pattern.CASE_INSENSITIVE;
 
 import com.winemall.contracts.Language;
-import com.winemall.contracts.WayToPay;
+import com.winemall.contracts.PaymentMethod;
 import com.winemall.notification.content.MailContent;
 import com.winemall.notification.content.MailKind;
 import com.winemall.notification.content.NoticeMail;
@@ -154,9 +154,9 @@ class MustacheEmailWriter implements EmailWriter, MailTexts {
                 now.look().palette().light(),
                 now.merchant(),
                 now.law(),
-                now.waysToPay().account(),
-                now.waysToPay().offers(WayToPay.AT_PICKUP)
-                        || now.waysToPay().offers(WayToPay.TRANSFER),
+                now.paymentMethods().account(),
+                now.paymentMethods().offers(PaymentMethod.AT_PICKUP)
+                        || now.paymentMethods().offers(PaymentMethod.TRANSFER),
                 now.age().adultCheck() != AdultsOnly.ACCESS,
                 unsubscribe,
                 claim);
@@ -187,7 +187,7 @@ class MustacheEmailWriter implements EmailWriter, MailTexts {
             Merchant merchant,
             ConsumerLaw law,
             @Nullable BankAccount bankAccount,
-            boolean offersDirectPayment,
+            boolean offersOfflinePayment,
             boolean showsWines,
             @Nullable URI unsubscribe,
             @Nullable URI claim) {}

@@ -77,7 +77,7 @@ public class OrderWebhooks {
             case OrderEvent.OrderUpdated _,
                     OrderEvent.PaymentRequestRevised _,
                     OrderEvent.PaymentExtended _,
-                    OrderEvent.WayToPayChosen _,
+                    OrderEvent.PaymentMethodChosen _,
                     OrderEvent.MoneyRecorded _,
                     OrderEvent.OrderReduced _,
                     OrderEvent.AddressChanged _,

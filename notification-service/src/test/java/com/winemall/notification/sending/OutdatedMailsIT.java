@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.ProductId;
-import com.winemall.contracts.WayToPay;
 import com.winemall.notification.content.Amount;
 import com.winemall.notification.content.FulfilmentMail;
 import com.winemall.notification.content.MailContent;
@@ -219,7 +219,7 @@ class OutdatedMailsIT {
                 new Addressee.Customer(customer),
                 new OrderMail.PaymentRequestRevised(
                         SomeMails.ORDER,
-                        WayToPay.TRANSFER,
+                        PaymentMethod.TRANSFER,
                         new Amount(version),
                         SomeMails.DUE,
                         null,

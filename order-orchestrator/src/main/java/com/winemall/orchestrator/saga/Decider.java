@@ -22,6 +22,7 @@ import com.winemall.contracts.order.OrderEvent.PaymentAuthorized;
 import com.winemall.contracts.order.OrderEvent.PaymentChargedBack;
 import com.winemall.contracts.order.OrderEvent.PaymentDisputed;
 import com.winemall.contracts.order.OrderEvent.PaymentExtended;
+import com.winemall.contracts.order.OrderEvent.PaymentMethodChosen;
 import com.winemall.contracts.order.OrderEvent.PaymentPageOpened;
 import com.winemall.contracts.order.OrderEvent.PaymentRequestRevised;
 import com.winemall.contracts.order.OrderEvent.PaymentTimedOut;
@@ -29,7 +30,6 @@ import com.winemall.contracts.order.OrderEvent.ReadinessWithdrawn;
 import com.winemall.contracts.order.OrderEvent.RefundFailed;
 import com.winemall.contracts.order.OrderEvent.ShipmentWithdrawn;
 import com.winemall.contracts.order.OrderEvent.StoreMoved;
-import com.winemall.contracts.order.OrderEvent.WayToPayChosen;
 import com.winemall.contracts.order.OrderEvent.WithdrawalEnded;
 import com.winemall.contracts.order.OrderEvent.WithdrawalRequested;
 import com.winemall.contracts.reply.CouponReply.CouponChecked;
@@ -227,7 +227,7 @@ public final class Decider {
                     RefundFailed _,
                     PaymentDisputed _,
                     PaymentChargedBack _,
-                    WayToPayChosen _,
+                    PaymentMethodChosen _,
                     MoneyRecorded _ -> {}
             case OrderReduced _, PaymentPageOpened _, PaymentRequestRevised _, OrderUpdated _ ->
                     throw new IllegalStateException(event + " does not change the saga");

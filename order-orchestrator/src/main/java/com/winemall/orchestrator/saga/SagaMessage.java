@@ -1,6 +1,7 @@
 package com.winemall.orchestrator.saga;
 
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.Topic;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.reply.SagaReply;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +26,7 @@ public sealed interface SagaMessage {
 
         @Override
         public String name() {
-            return reply.getClass().getSimpleName();
+            return Topic.nameOf(reply.getClass());
         }
     }
 
@@ -39,7 +40,7 @@ public sealed interface SagaMessage {
 
         @Override
         public String name() {
-            return event.getClass().getSimpleName();
+            return Topic.nameOf(event.getClass());
         }
     }
 

@@ -5,12 +5,12 @@ import com.winemall.order.orders.CheckoutCommits;
 import com.winemall.order.orders.OrderBatches;
 import com.winemall.order.orders.OrderList;
 import com.winemall.order.orders.PickupCodes;
-import com.winemall.order.orders.core.DirectPaymentRules.NewEntry;
 import com.winemall.order.orders.core.Fulfilment;
 import com.winemall.order.orders.core.FulfilmentRules.Outcome;
 import com.winemall.order.orders.core.LockedOrder;
 import com.winemall.order.orders.core.MoneyEntry;
 import com.winemall.order.orders.core.MoneyEntry.Means;
+import com.winemall.order.orders.core.OfflinePaymentRules.NewEntry;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderSettings;
 import com.winemall.order.orders.core.OrderStatus;
@@ -369,10 +369,10 @@ class FulfilmentController {
                     throw new ProblemException(
                             OrderProblem.FULFILMENT_NOT_POSSIBLE,
                             "The order was refunded, so its shipment can no longer be changed");
-            case Outcome.NoDirectPayment _ ->
+            case Outcome.NoOfflinePayment _ ->
                     throw new ProblemException(
                             OrderProblem.NO_DIRECT_PAYMENT,
-                            "Choose the way first: PUT /api/orders/{id}/way-to-pay");
+                            "Choose the payment method first: PUT /api/orders/{id}/way-to-pay");
             case Outcome.AmountDiffers(var order, long expected) ->
                     throw new ProblemException(
                             OrderProblem.AMOUNT_DIFFERS,

@@ -1,13 +1,13 @@
 package com.winemall.order.fulfilment;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.WayToPay;
+import com.winemall.contracts.PaymentMethod;
 import com.winemall.order.orders.OrderList;
-import com.winemall.order.orders.core.DirectPaymentRules;
 import com.winemall.order.orders.core.FulfilmentRules.Outcome;
 import com.winemall.order.orders.core.MoneyEntry;
 import com.winemall.order.orders.core.MoneyEntry.Kind;
 import com.winemall.order.orders.core.MoneyEntry.Means;
+import com.winemall.order.orders.core.OfflinePaymentRules;
 import com.winemall.order.orders.web.OrderView;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.PageOf;
@@ -45,15 +45,15 @@ class MoneyEntryController {
     @GetMapping("/api/direct-payments")
     PageOf<OrderView> list(
             @RequestParam OrderList.OpenMoney state,
-            @RequestParam(required = false) @Nullable WayToPay way,
+            @RequestParam(required = false) @Nullable PaymentMethod way,
             @Valid Paging paging) {
         paging.refuseAfter();
         return PageOf.of(
-                orders.withDirectPayment(state, way, paging.offset(), paging.size()).stream()
+                orders.withOfflinePayment(state, way, paging.offset(), paging.size()).stream()
                         .map(OrderView::forStaff)
                         .toList(),
                 paging,
-                () -> orders.countWithDirectPayment(state, way));
+                () -> orders.countWithOfflinePayment(state, way));
     }
 
     /// The order is paid once its entries cover its total. Money beyond that, or for an order that
@@ -62,7 +62,7 @@ class MoneyEntryController {
     @PostMapping("/api/orders/{id}/money-entries")
     OrderView record(Caller caller, @PathVariable UUID id, @Valid @RequestBody NewMoneyEntry body) {
         var entry =
-                new DirectPaymentRules.NewEntry(
+                new OfflinePaymentRules.NewEntry(
                         body.id(), body.kind(), body.means(), body.amount(), caller.name());
         return change(id, it -> it.record(entry, Boolean.TRUE.equals(body.acceptDifference())));
     }
@@ -75,7 +75,7 @@ class MoneyEntryController {
         return change(id, it -> it.withdraw(entryId, caller.name()));
     }
 
-    private OrderView change(UUID id, Function<DirectPaymentRules, Outcome> rule) {
+    private OrderView change(UUID id, Function<OfflinePaymentRules, Outcome> rule) {
         return OrderView.forStaff(
                 FulfilmentController.done(id, recording.handle(new OrderId(id), rule)));
     }

@@ -5,8 +5,8 @@ import com.winemall.order.orders.AnswerTimeouts;
 import com.winemall.order.orders.OrderBatches;
 import com.winemall.order.orders.OrderWatchers;
 import com.winemall.order.orders.Orders;
-import com.winemall.order.orders.core.DirectPaymentRules;
 import com.winemall.order.orders.core.FulfilmentRules.Outcome;
+import com.winemall.order.orders.core.OfflinePaymentRules;
 import com.winemall.order.orders.core.OrderStatus;
 import java.util.Optional;
 import java.util.function.Function;
@@ -31,8 +31,8 @@ class RecordMoneyHandler {
     }
 
     /// @return empty if there is no such order
-    Optional<Outcome> handle(OrderId id, Function<DirectPaymentRules, Outcome> rule) {
-        var outcome = batches.change(id, it -> rule.apply(it.directPayment()));
+    Optional<Outcome> handle(OrderId id, Function<OfflinePaymentRules, Outcome> rule) {
+        var outcome = batches.change(id, it -> rule.apply(it.offlinePayment()));
         if (outcome.orElse(null) instanceof Outcome.Done(var order)
                 && order.status() == OrderStatus.PAYING) {
             watchers.await(order, it -> it.status() != OrderStatus.PAYING, timeouts.payment());

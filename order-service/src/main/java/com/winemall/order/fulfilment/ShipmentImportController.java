@@ -214,7 +214,7 @@ class ShipmentImportController {
                     Outcome.NotForPickup _,
                     Outcome.NoAddress _,
                     Outcome.Packed _,
-                    Outcome.NoDirectPayment _,
+                    Outcome.NoOfflinePayment _,
                     Outcome.AmountDiffers _,
                     Outcome.TooManyEntries _,
                     Outcome.UnknownEntry _,

@@ -1,7 +1,7 @@
 package com.winemall.order.orders;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.core.Cancelled;
+import com.winemall.order.orders.core.CancellationOutcome;
 import com.winemall.order.orders.core.LockedOrder;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderStatus;
@@ -34,16 +34,17 @@ public class CancelOrderHandler {
     /// @param isAllowed whether the caller may cancel this order
     /// @param wanted creates the cancellation, with its reason and notes, for the locked order
     /// @return empty if there is no such order, or the caller may not cancel it
-    public Optional<Cancelled> handle(
+    public Optional<CancellationOutcome> handle(
             OrderId id, Predicate<Order> isAllowed, Function<Order, Order.Cancellation> wanted) {
-        Function<LockedOrder, Cancelled> cancel = it -> it.cancel(wanted.apply(it.order()));
+        Function<LockedOrder, CancellationOutcome> cancel =
+                it -> it.cancel(wanted.apply(it.order()));
         var outcome = batches.change(id, isAllowed, cancel);
-        if (outcome.orElse(null) instanceof Cancelled.NotPossible(var order, _)
+        if (outcome.orElse(null) instanceof CancellationOutcome.NotPossible(var order, _)
                 && order.status() == OrderStatus.PAYING) {
             awaitPayment(order);
             outcome = batches.change(id, isAllowed, cancel);
         }
-        if (outcome.orElse(null) instanceof Cancelled.Done) {
+        if (outcome.orElse(null) instanceof CancellationOutcome.Done) {
             log.atInfo().addKeyValue("orderId", id).log("order cancellation requested");
         }
         return outcome;

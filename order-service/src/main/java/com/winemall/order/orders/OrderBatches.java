@@ -3,13 +3,13 @@ package com.winemall.order.orders;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.Topics;
 import com.winemall.contracts.order.OrderEvent.PaymentPageOpened;
+import com.winemall.order.orders.core.Adjustment;
 import com.winemall.order.orders.core.LockedOrder;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderBatch;
 import com.winemall.order.orders.core.OrderDispute;
 import com.winemall.order.orders.core.OrderSettings;
 import com.winemall.order.orders.core.PaymentExtension;
-import com.winemall.order.orders.core.Reduction;
 import com.winemall.order.orders.core.Withdrawal;
 import com.winemall.order.shop.ShippingStop;
 import com.winemall.starter.IdGenerator;
@@ -46,7 +46,7 @@ public class OrderBatches {
     private final ShippingStop shippingStop;
     private final Orders orders;
     private final OrderTable<PaymentExtension> extensions;
-    private final OrderTable<Reduction> reductions;
+    private final OrderTable<Adjustment> adjustments;
     private final Refunds refunds;
     private final OrderTable<OrderDispute> disputes;
     private final OrderTable<Withdrawal> withdrawals;
@@ -63,7 +63,7 @@ public class OrderBatches {
             ShippingStop shippingStop,
             Orders orders,
             OrderTable<PaymentExtension> extensions,
-            OrderTable<Reduction> reductions,
+            OrderTable<Adjustment> adjustments,
             Refunds refunds,
             OrderTable<OrderDispute> disputes,
             OrderTable<Withdrawal> withdrawals,
@@ -78,7 +78,7 @@ public class OrderBatches {
         this.shippingStop = shippingStop;
         this.orders = orders;
         this.extensions = extensions;
-        this.reductions = reductions;
+        this.adjustments = adjustments;
         this.refunds = refunds;
         this.disputes = disputes;
         this.withdrawals = withdrawals;
@@ -164,7 +164,7 @@ public class OrderBatches {
                 new OrderBatch.Sources(
                         orders::lockPayments,
                         extensions,
-                        reductions,
+                        adjustments,
                         refunds,
                         disputes,
                         withdrawals,
@@ -180,7 +180,7 @@ public class OrderBatches {
         orders.insert(batch.placedOrders());
         orders.update(batch.changedOrders(), batch.changedPayments());
         extensions.store(batch.changedExtensions());
-        reductions.store(batch.changedReductions());
+        adjustments.store(batch.changedAdjustments());
         refunds.store(batch.changedRefunds());
         refunds.book(batch.returnedMoney());
         disputes.store(batch.changedDisputes());
@@ -246,12 +246,12 @@ public class OrderBatches {
                         .log("order status changed");
             }
         }
-        for (var reduction : batch.changedReductions()) {
+        for (var adjustment : batch.changedAdjustments()) {
             log.atInfo()
-                    .addKeyValue("orderId", reduction.orderId())
-                    .addKeyValue("reductionId", reduction.id())
-                    .addKeyValue("amount", reduction.amount())
-                    .addKeyValue("stockSettled", reduction.isStockSettled())
+                    .addKeyValue("orderId", adjustment.orderId())
+                    .addKeyValue("adjustmentId", adjustment.id())
+                    .addKeyValue("amount", adjustment.amount())
+                    .addKeyValue("stockSettled", adjustment.isStockSettled())
                     .log("order reduced");
         }
         for (var withdrawal : batch.changedWithdrawals()) {

@@ -34,8 +34,9 @@ import org.springframework.stereotype.Component;
 @Component
 public class OrderLimits {
 
-    /// Direct payments lapse days apart, so the merchant's pause alone would never see two of them.
-    private static final Duration DIRECT_LAPSES_COUNT_FOR = Duration.ofDays(30);
+    /// Offline payments lapse days apart, so the merchant's pause alone would never see two of
+    /// them.
+    private static final Duration OFFLINE_LAPSES_COUNT_FOR = Duration.ofDays(30);
 
     private static final Set<OrderOrigin> GRANTED =
             Set.of(OrderOrigin.STAFF, OrderOrigin.WISH, OrderOrigin.BALLOT);
@@ -119,22 +120,23 @@ public class OrderLimits {
     /// Checks an order whose customer wants to pay at pick-up or by transfer. The orders of sales
     /// count here, because they would hold their bottles for days. Call it in the transaction that
     /// has locked the order.
-    public Optional<Outcome.Refusal> refuseDirectPayment(Order order) {
+    public Optional<Outcome.Refusal> refuseOfflinePayment(Order order) {
         var limits = settings.get().limits();
         if (!limits.limitUnpaidOrders()
-                || order.directPayment() != null
+                || order.offlinePayment() != null
                 || order.status() != OrderStatus.NOTPAYED) {
             return Optional.empty();
         }
         var customer = order.customerId();
         unpaidOrders.lock(Set.of(customer));
         var before =
-                unpaidOrders.withDirectPayment(
+                unpaidOrders.withOfflinePayment(
                         customer,
                         limits.lapsedOrdersMax(),
-                        clock.instant().minus(DIRECT_LAPSES_COUNT_FOR));
+                        clock.instant().minus(OFFLINE_LAPSES_COUNT_FOR));
         if (before.lapsedAt() != null) {
-            return Optional.of(new Outcome.Paused(before.lapsedAt().plus(DIRECT_LAPSES_COUNT_FOR)));
+            return Optional.of(
+                    new Outcome.Paused(before.lapsedAt().plus(OFFLINE_LAPSES_COUNT_FOR)));
         }
         if (GRANTED.contains(order.origin())) {
             return Optional.empty();

@@ -1,7 +1,7 @@
 package com.winemall.order.orders;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.WayToPay;
+import com.winemall.contracts.PaymentMethod;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderStatus;
 import com.winemall.spreadsheets.Days;
@@ -35,10 +35,11 @@ public interface OrderList {
 
     /// Returns the orders in the order in which they were stored.
     ///
-    /// @param way null for both ways
-    List<Order> withDirectPayment(OpenMoney state, @Nullable WayToPay way, long offset, int size);
+    /// @param method null for both methods
+    List<Order> withOfflinePayment(
+            OpenMoney state, @Nullable PaymentMethod method, long offset, int size);
 
-    long countWithDirectPayment(OpenMoney state, @Nullable WayToPay way);
+    long countWithOfflinePayment(OpenMoney state, @Nullable PaymentMethod method);
 
     /// Returns the orders that were sent under any of these tracking numbers, and have changed
     /// since a time.
@@ -72,7 +73,7 @@ public interface OrderList {
         }
     }
 
-    /// What is still open about a direct payment.
+    /// What is still open about an offline payment.
     enum OpenMoney {
         /// The order is NOTPAYED.
         AWAITED,

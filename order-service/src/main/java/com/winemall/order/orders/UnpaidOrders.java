@@ -22,7 +22,7 @@ public interface UnpaidOrders {
 
     /// Like [#of], but counts only the orders that were to be paid at pick-up or by transfer,
     /// including those of sales.
-    Unpaid withDirectPayment(CustomerId customer, int lapsedMax, Instant since);
+    Unpaid withOfflinePayment(CustomerId customer, int lapsedMax, Instant since);
 
     /// @return the units that the queued and undecided reservations of these customers ask for
     Map<Reserver, Integer> reservedBy(Set<CustomerId> customers);

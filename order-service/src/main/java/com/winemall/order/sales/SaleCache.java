@@ -3,10 +3,10 @@ package com.winemall.order.sales;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.winemall.contracts.SaleId;
-import com.winemall.order.orders.SaleWays;
+import com.winemall.order.orders.SalePaymentMethods;
 import com.winemall.order.sales.core.Offer;
 import com.winemall.order.sales.core.Sale;
-import com.winemall.settings.OfferedWay;
+import com.winemall.settings.OfferedMethod;
 import com.winemall.starter.database.commit.AfterCommit;
 import com.winemall.starter.database.pubsub.ChannelListener;
 import com.winemall.starter.database.pubsub.PostgresNotifications;
@@ -19,7 +19,7 @@ import org.springframework.stereotype.Component;
 /// The sales that this instance has cached. All instances are notified of a change; if a
 /// notification is lost, the cache is outdated for at most two seconds.
 @Component
-public class SaleCache implements ChannelListener, SaleWays {
+public class SaleCache implements ChannelListener, SalePaymentMethods {
 
     private static final String CHANNEL = "sale_changed";
     private static final int SALES_MAX = 10_000;
@@ -46,8 +46,8 @@ public class SaleCache implements ChannelListener, SaleWays {
     }
 
     @Override
-    public List<OfferedWay> waysOf(SaleId sale) {
-        return find(sale).map(it -> it.plan().waysToPay()).orElse(List.of());
+    public List<OfferedMethod> paymentMethodsOf(SaleId sale) {
+        return find(sale).map(it -> it.plan().paymentMethods()).orElse(List.of());
     }
 
     /// Notifies all instances that a sale has changed, after the current transaction has committed.

@@ -45,7 +45,7 @@ class AccountNumbers {
     /// the start, because the merchant needs the console to correct it.
     @EventListener(ApplicationReadyEvent.class)
     void warnOfWrongIban() {
-        var account = settings.get().waysToPay().account();
+        var account = settings.get().paymentMethods().account();
         if (account != null && isWrongIban(account.number())) {
             log.warn("the IBAN for transfers is not valid; correct it in the console's settings");
         }

@@ -77,9 +77,9 @@ class OpeningChecklist {
         return OpeningGap.in(shop, decided, canAllPay(shop), payments.anyCaptured(trial.trial()));
     }
 
-    /// Returns whether a customer who is in no group has a way to pay.
+    /// Returns whether a customer who is in no group has a payment method.
     boolean canAllPay(ShopSettings shop) {
-        return !shop.waysFor(Set.of(), List.of(), provider.isSetUp()).isEmpty();
+        return !shop.paymentMethodsFor(Set.of(), List.of(), provider.isSetUp()).isEmpty();
     }
 
     private boolean hasBeenOpen(ShopSettings shop) {

@@ -27,7 +27,7 @@ enum OpeningGap {
     PRIVACY,
     /// The age check is off, and the merchant has not decided so.
     AGE_CHECK,
-    /// No way of paying works for all customers.
+    /// No payment method works for all customers.
     WAYS_TO_PAY,
     /// No order was paid. In a live shop, test payments from an earlier trial do not count.
     TRIAL_ORDER;

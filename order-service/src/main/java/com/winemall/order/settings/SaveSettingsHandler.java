@@ -119,8 +119,8 @@ class SaveSettingsHandler {
         }
         rules.check(name, before, after);
         var message = SettingsChanged.of(version, document);
-        var account = after.waysToPay().account();
-        if (account != null && !account.equals(before.waysToPay().account())) {
+        var account = after.paymentMethods().account();
+        if (account != null && !account.equals(before.paymentMethods().account())) {
             var now = clock.instant();
             StepUpRequired.check(now);
             message =

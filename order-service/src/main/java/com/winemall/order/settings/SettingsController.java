@@ -157,14 +157,14 @@ class SettingsController {
         return save(caller, edit, SectionName.TIMES_TO_PAY, edit.value().section());
     }
 
-    @Operation(summary = "Save the ways of paying")
+    @Operation(summary = "Save the payment methods")
     @PutMapping("/api/settings/ways-to-pay")
     SettingsView saveWaysToPay(Caller caller, @Valid @RequestBody Edit<WaysToPayForm> edit) {
         saving.handle(
                 caller,
                 edit.basedOn(),
                 SectionName.WAYS_TO_PAY,
-                now -> edit.value().after(now.waysToPay()));
+                now -> edit.value().after(now.paymentMethods()));
         return find();
     }
 

@@ -2,8 +2,8 @@ package com.winemall.order.settings;
 
 import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.winemall.contracts.Language;
-import com.winemall.contracts.WayToPay;
-import com.winemall.order.orders.web.WayForm;
+import com.winemall.contracts.PaymentMethod;
+import com.winemall.order.orders.web.PaymentMethodForm;
 import com.winemall.settings.AdultsOnly;
 import com.winemall.settings.AgeRule;
 import com.winemall.settings.BankAccount;
@@ -14,13 +14,13 @@ import com.winemall.settings.LegalText;
 import com.winemall.settings.Look;
 import com.winemall.settings.Merchant;
 import com.winemall.settings.Opening;
+import com.winemall.settings.PaymentMethods;
 import com.winemall.settings.PickupOffer;
 import com.winemall.settings.PickupOffer.PickupStore;
 import com.winemall.settings.ShopLanguages;
 import com.winemall.settings.ShopRegion;
 import com.winemall.settings.TimesToPay;
 import com.winemall.settings.Vat;
-import com.winemall.settings.WaysToPay;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.TextForm;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -245,21 +245,21 @@ final class SettingsForms {
 
     /// @param account absent to keep the earlier one
     record WaysToPayForm(
-            @NotNull @Size(min = 1) List<@NotNull @Valid WayForm> offered,
+            @NotNull @Size(min = 1) List<@NotNull @Valid PaymentMethodForm> offered,
             @NotNull Duration atPickupWithin,
             @NotNull Duration transferWithin,
             @Nullable @Valid BankAccountForm account) {
 
-        WaysToPay after(WaysToPay before) {
+        PaymentMethods after(PaymentMethods before) {
             requireWithin("value.atPickupWithin", atPickupWithin, MINUTE, TWO_WEEKS);
             requireWithin("value.transferWithin", transferWithin, MINUTE, TWO_WEEKS);
             var next =
-                    new WaysToPay(
-                            WayForm.offered("value.offered", offered),
+                    new PaymentMethods(
+                            PaymentMethodForm.offered("value.offered", offered),
                             atPickupWithin,
                             transferWithin,
                             account == null ? before.account() : account.account());
-            if (next.offers(WayToPay.TRANSFER) && next.account() == null) {
+            if (next.offers(PaymentMethod.TRANSFER) && next.account() == null) {
                 throw ProblemException.invalid("value.account", "is needed for transfers");
             }
             return next;

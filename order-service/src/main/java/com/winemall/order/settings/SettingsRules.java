@@ -62,7 +62,7 @@ class SettingsRules {
         if (checklist.canAllPay(before) && !checklist.canAllPay(after)) {
             throw new ProblemException(
                     SettingsProblem.NO_WAY_TO_PAY,
-                    "Keep one way for all customers. PROVIDER needs a payment provider, and AT_PICKUP needs pick-up");
+                    "Keep one payment method for all customers. PROVIDER needs a payment provider, and AT_PICKUP needs pick-up");
         }
     }
 

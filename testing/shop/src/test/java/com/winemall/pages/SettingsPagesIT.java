@@ -151,7 +151,7 @@ class SettingsPagesIT extends ConsoleTest {
     @Test
     void a_wrong_iban_is_marked_at_its_field() {
         openAsAdministrator("/console/settings/orders");
-        var ways = section("Ways of paying");
+        var ways = section("Payment methods");
         ways.getByLabel("transfer").first().check();
         ways.locator("[name=bank]").fill("Vine Bank");
         ways.getByLabel("IBAN").fill("DE89 3704 0044 0532 0130 01");

@@ -167,7 +167,7 @@ public final class Merchant {
     }
 
     /// Offers payment at pick-up and by transfer, besides cards.
-    public void offerAllWaysToPay() {
+    public void offerAllPaymentMethods() {
         var ways = List.of("PROVIDER", "AT_PICKUP", "TRANSFER");
         changeSettings(
                 "waysToPay",

@@ -9,6 +9,7 @@ import static com.winemall.order.orders.core.OrderStatus.SHIPPING;
 import static com.winemall.simulation.Action.in;
 
 import com.winemall.contracts.CancelReason;
+import com.winemall.order.orders.core.AdjustOrder;
 import com.winemall.order.orders.core.ExtensionRules;
 import com.winemall.order.orders.core.FulfilmentHold;
 import com.winemall.order.orders.core.FulfilmentRules;
@@ -16,7 +17,6 @@ import com.winemall.order.orders.core.LockedOrder;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.PaymentProvider.Dispute;
 import com.winemall.order.orders.core.PaymentProvider.DisputeStatus;
-import com.winemall.order.orders.core.ReduceOrder;
 import com.winemall.order.orders.core.Withdrawal;
 import com.winemall.order.orders.core.WithdrawalRules;
 import com.winemall.simulation.SimulatedProvider.Card;
@@ -241,8 +241,8 @@ final class CustomerActions {
             return;
         }
 
-        var outcome = turn.change(it -> it.reductions().cancel(bottles.lines(), BY_CUSTOMER));
-        if (outcome instanceof ReduceOrder.Outcome.Reduced || turn.order().status().isEnded()) {
+        var outcome = turn.change(it -> it.adjustments().cancel(bottles.lines(), BY_CUSTOMER));
+        if (outcome instanceof AdjustOrder.Outcome.Adjusted || turn.order().status().isEnded()) {
             turn.tell("%s cancels %s of %s.", notes.customer, bottles, notes);
             notes.remove(bottles, true);
             turn.laws().customerCancelled(notes);

@@ -3,13 +3,13 @@ package com.winemall.simulation;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.order.backoffice.statement.Booking;
+import com.winemall.order.orders.core.Adjustment;
+import com.winemall.order.orders.core.AmountOwed;
 import com.winemall.order.orders.core.FulfilmentHold;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderOrigin;
 import com.winemall.order.orders.core.OrderStatus;
-import com.winemall.order.orders.core.Owed;
 import com.winemall.order.orders.core.PaymentProvider.DisputeStatus;
-import com.winemall.order.orders.core.Reduction;
 import com.winemall.order.orders.core.RefundState;
 import com.winemall.order.orders.core.Withdrawal;
 import com.winemall.order.sales.core.SaleKind;
@@ -364,7 +364,7 @@ final class MerchantLaws {
                                 ? "The shop has cancelled %s as not collected."
                                 : "The shop has cancelled %s as not collected, while it was on hold.",
                         notes);
-            } else if (order.status() == OrderStatus.TIMEOUT && order.directPayment() != null) {
+            } else if (order.status() == OrderStatus.TIMEOUT && order.offlinePayment() != null) {
                 requireTime(
                         notes.timeToAct(OrderStatus.NOTPAYED),
                         MoneyActions.TIME_TO_PAY,
@@ -459,11 +459,11 @@ final class MerchantLaws {
     }
 
     private void theAuditFindsNothing(OrderNotes first, BoxOfGoods box) {
-        var owed = Owed.of(shop.boxOf(first).stream().map(this::order).toList());
+        var owed = AmountOwed.of(shop.boxOf(first).stream().map(this::order).toList());
         for (var goods : box.orders()) {
             var notes = goods.notes();
             var due = owed.get(notes.id);
-            long vat = Owed.vatIn(due.amount(), order(notes).conditions().vatPercent());
+            long vat = AmountOwed.vatIn(due.amount(), order(notes).conditions().vatPercent());
             require(
                     due.amount() == shop.cost(notes) && (!isBooked(box) || vat == shop.vat(notes)),
                     SAME,
@@ -558,7 +558,7 @@ final class MerchantLaws {
                         + Objects.requireNonNullElse(mail.deduction(), 0L);
         var order = order(notes);
         long price =
-                shop.orders.reductionsOf(notes.id).stream()
+                shop.orders.adjustmentsOf(notes.id).stream()
                         .filter(it -> it.amount() == mail.amount())
                         .mapToLong(MerchantLaws::priceOfRemoved)
                         .max()
@@ -576,13 +576,13 @@ final class MerchantLaws {
 
     /// Returns the price of the removed units less their part of the coupon, with the delivery that
     /// they needed.
-    private static long priceOfRemoved(Reduction reduction) {
-        var before = reduction.before();
-        long listPrice = before.subtotal() - reduction.after().subtotal();
+    private static long priceOfRemoved(Adjustment adjustment) {
+        var before = adjustment.before();
+        long listPrice = before.subtotal() - adjustment.after().subtotal();
         long coupon = before.lines().stream().mapToLong(it -> it.discount() - it.goodwill()).sum();
         return listPrice
                 - (listPrice == 0 ? 0 : coupon * listPrice / before.subtotal())
-                + Math.max(0, before.deliveryCost() - reduction.after().deliveryCost());
+                + Math.max(0, before.deliveryCost() - adjustment.after().deliveryCost());
     }
 
     // 9. All recorded money has paid for wine or is a task for staff, and nothing unpaid leaves the
@@ -590,7 +590,7 @@ final class MerchantLaws {
 
     private void theCashAddsUp(OrderNotes notes) {
         var order = order(notes);
-        if (order.directPayment() == null) {
+        if (order.offlinePayment() == null) {
             return;
         }
         long toPayBack = order.surplus() + shop.orders.refunded(notes.id, RefundState.DUE);
@@ -634,7 +634,7 @@ final class MerchantLaws {
     }
 
     private long costInCash(OrderNotes notes) {
-        return shop.orders.paidDirectly(notes.id) > 0 ? shop.cost(notes) : 0;
+        return shop.orders.paidOffline(notes.id) > 0 ? shop.cost(notes) : 0;
     }
 
     // 10. The till takes the bottle with the weakest claim, and no order counts on a bottle that is
@@ -804,7 +804,7 @@ final class MerchantLaws {
     /// This also holds for the orders that are not unpaid again after a correction.
     private void theBooksHaveOnlyMoneyThatMoved(OrderNotes notes) {
         var order = order(notes);
-        if (order.directPayment() == null || account(notes).captured > 0) {
+        if (order.offlinePayment() == null || account(notes).captured > 0) {
             return;
         }
         var report = shop.reportOf(notes);

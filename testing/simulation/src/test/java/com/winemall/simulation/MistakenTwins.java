@@ -4,10 +4,10 @@ import static com.winemall.simulation.StaffActions.CODE;
 import static com.winemall.simulation.StaffActions.STAFF;
 
 import com.winemall.contracts.CancelReason;
-import com.winemall.contracts.WayToPay;
-import com.winemall.order.orders.core.DirectPaymentRules.Choice;
-import com.winemall.order.orders.core.DirectPaymentRules.NewEntry;
+import com.winemall.contracts.PaymentMethod;
 import com.winemall.order.orders.core.MoneyEntry;
+import com.winemall.order.orders.core.OfflinePaymentRules.Choice;
+import com.winemall.order.orders.core.OfflinePaymentRules.NewEntry;
 import com.winemall.order.orders.core.Order;
 import java.time.Duration;
 import java.util.List;
@@ -25,14 +25,20 @@ record MistakenTwins(OrderNotes original, Place place, Ending ending) {
         var copy = shop.order(original.customer, original.ordered, original.coupon, place, null);
         var choice =
                 new Choice(
-                        WayToPay.TRANSFER, MoneyActions.TIME_TO_PAY, CODE, null, null, null, null);
-        shop.change(copy.id, it -> it.directPayment().choose(choice));
+                        PaymentMethod.TRANSFER,
+                        MoneyActions.TIME_TO_PAY,
+                        CODE,
+                        null,
+                        null,
+                        null,
+                        null);
+        shop.change(copy.id, it -> it.offlinePayment().choose(choice));
         Consumer<UUID> transfer =
                 id ->
                         shop.change(
                                 copy.id,
                                 it ->
-                                        it.directPayment()
+                                        it.offlinePayment()
                                                 .record(
                                                         new NewEntry(
                                                                 id,
@@ -50,7 +56,7 @@ record MistakenTwins(OrderNotes original, Place place, Ending ending) {
                             place == Place.STORE
                                     ? it.fulfilment().ready(null, CODE)
                                     : it.box().pack());
-            shop.change(copy.id, it -> it.directPayment().withdraw(slip, STAFF));
+            shop.change(copy.id, it -> it.offlinePayment().withdraw(slip, STAFF));
         }
         switch (ending) {
             case CARD -> shop.run(shop.orders.pay(copy.id, SimulatedProvider.Card.OK));

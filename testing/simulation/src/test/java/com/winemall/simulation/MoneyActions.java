@@ -4,13 +4,13 @@ import static com.winemall.simulation.Action.in;
 import static com.winemall.simulation.StaffActions.CODE;
 import static com.winemall.simulation.StaffActions.STAFF;
 
-import com.winemall.contracts.WayToPay;
+import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.order.TransferAccount;
-import com.winemall.order.orders.core.DirectPaymentRules.Choice;
-import com.winemall.order.orders.core.DirectPaymentRules.NewEntry;
 import com.winemall.order.orders.core.FulfilmentRules.Outcome.Done;
 import com.winemall.order.orders.core.LockedOrder;
 import com.winemall.order.orders.core.MoneyEntry;
+import com.winemall.order.orders.core.OfflinePaymentRules.Choice;
+import com.winemall.order.orders.core.OfflinePaymentRules.NewEntry;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderStatus;
 import com.winemall.order.orders.core.ReinstatementRules;
@@ -25,13 +25,13 @@ final class MoneyActions {
 
     static final Duration TIME_TO_PAY = Duration.ofDays(3);
 
-    private static final Predicate<Order> DIRECT = order -> order.directPayment() != null;
+    private static final Predicate<Order> OFFLINE = order -> order.offlinePayment() != null;
     private static final Predicate<Order> OWING = order -> order.moneyMissing() > 0;
 
     static final List<Action> ALL =
             List.of(
                     CustomerActions.withAccount(
-                            "choose a way to pay",
+                            "choose a payment method",
                             25,
                             in(OrderStatus.NOTPAYED),
                             MoneyActions::choose),
@@ -55,14 +55,14 @@ final class MoneyActions {
                     new Action(
                             "record a second payment",
                             1,
-                            DIRECT.and(order -> order.status().isPaid()),
+                            OFFLINE.and(order -> order.status().isPaid()),
                             turn -> receive(turn, turn.order().total())),
                     new Action(
                             "record a late payment",
                             2,
-                            DIRECT.and(order -> order.status().isEnded()),
+                            OFFLINE.and(order -> order.status().isEnded()),
                             turn -> receive(turn, turn.order().total())),
-                    new Action("withdraw an entry", 4, DIRECT, MoneyActions::withdraw),
+                    new Action("withdraw an entry", 4, OFFLINE, MoneyActions::withdraw),
                     new Action(
                             "record money by mistake and correct it",
                             10,
@@ -71,36 +71,36 @@ final class MoneyActions {
                     new Action(
                             "reinstate an order",
                             10,
-                            DIRECT.and(in(OrderStatus.TIMEOUT).or(Order::wasRefused)),
+                            OFFLINE.and(in(OrderStatus.TIMEOUT).or(Order::wasRefused)),
                             MoneyActions::reinstate),
                     new Action(
                             "give a surplus back",
                             4,
                             order -> order.surplus() > 0,
                             MoneyActions::giveBack),
-                    new Action("pay refunds by hand", 6, DIRECT, MoneyActions::payRefunds));
+                    new Action("pay refunds by hand", 6, OFFLINE, MoneyActions::payRefunds));
 
     private MoneyActions() {}
 
     private static void choose(Turn turn) {
-        var way = turn.oneOf(List.of(WayToPay.AT_PICKUP, WayToPay.TRANSFER));
+        var method = turn.oneOf(List.of(PaymentMethod.AT_PICKUP, PaymentMethod.TRANSFER));
         var place =
-                way == WayToPay.AT_PICKUP && turn.chance(70)
+                method == PaymentMethod.AT_PICKUP && turn.chance(70)
                         ? Place.STORE
                         : turn.oneOf(List.of(Place.values()));
         var choice =
                 new Choice(
-                        way,
+                        method,
                         TIME_TO_PAY,
                         CODE,
                         turn.chance(50) ? place.way : null,
                         null,
                         null,
                         null);
-        if (turn.change(it -> it.directPayment().choose(choice)).isEmpty()) {
+        if (turn.change(it -> it.offlinePayment().choose(choice)).isEmpty()) {
             turn.tell(
                     "%s chooses to pay %s as %s, for %s.",
-                    turn.notes().customer, turn.notes(), way, Place.of(turn.order()));
+                    turn.notes().customer, turn.notes(), method, Place.of(turn.order()));
         }
     }
 
@@ -125,7 +125,7 @@ final class MoneyActions {
     private static void payAtCounter(Turn turn) {
         var entry = anEntry(turn, MoneyEntry.Kind.RECEIVED, turn.order().moneyMissing());
         if (turn.shop().isOpen()
-                && enter(turn, entry, it -> it.directPayment().payAtCounter(CODE, entry))) {
+                && enter(turn, entry, it -> it.offlinePayment().payAtCounter(CODE, entry))) {
             turn.tell(
                     "%s pays %,d for %s at the counter.",
                     turn.notes().customer, entry.amount(), turn.notes());
@@ -137,7 +137,7 @@ final class MoneyActions {
     private static void receive(Turn turn, long amount) {
         var entry = anEntry(turn, MoneyEntry.Kind.RECEIVED, amount);
         boolean acceptsDifference = turn.chance(80);
-        if (enter(turn, entry, it -> it.directPayment().record(entry, acceptsDifference))) {
+        if (enter(turn, entry, it -> it.offlinePayment().record(entry, acceptsDifference))) {
             turn.tell("Staff record %,d for %s.", amount, turn.notes());
         }
     }
@@ -145,7 +145,7 @@ final class MoneyActions {
     private static void giveBack(Turn turn) {
         long amount = turn.order().surplus() + turn.oneOf(List.of(0, 0, -1_000, 1_000));
         var entry = anEntry(turn, MoneyEntry.Kind.GIVEN_BACK, amount);
-        if (enter(turn, entry, it -> it.directPayment().record(entry, true))) {
+        if (enter(turn, entry, it -> it.offlinePayment().record(entry, true))) {
             turn.tell("Staff give %,d back for %s.", amount, turn.notes());
             turn.laws().requireCash(turn.notes());
         }
@@ -180,7 +180,7 @@ final class MoneyActions {
             return;
         }
         var id = turn.oneOf(List.copyOf(entries.keySet()));
-        if (turn.change(it -> it.directPayment().withdraw(id, STAFF)) instanceof Done) {
+        if (turn.change(it -> it.offlinePayment().withdraw(id, STAFF)) instanceof Done) {
             turn.tell(
                     "Staff withdraw the entry of %,d for %s as a slip.",
                     entries.put(id, 0L), turn.notes());
@@ -199,12 +199,12 @@ final class MoneyActions {
                         turn,
                         MoneyEntry.Kind.RECEIVED,
                         order.moneyMissing() + turn.oneOf(List.of(0, 3_000)));
-        if (enter(turn, slip, it -> it.directPayment().record(slip, true))) {
+        if (enter(turn, slip, it -> it.offlinePayment().record(slip, true))) {
             turn.tell(
                     "Staff record %,d for %s by mistake, and withdraw it.",
                     slip.amount(), turn.notes());
             turn.laws().check();
-            turn.change(it -> it.directPayment().withdraw(slip.id(), STAFF));
+            turn.change(it -> it.offlinePayment().withdraw(slip.id(), STAFF));
             turn.notes().entries.put(slip.id(), 0L);
             turn.laws()
                     .mistakeWasCorrected(

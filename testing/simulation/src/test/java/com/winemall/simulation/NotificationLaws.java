@@ -4,8 +4,8 @@ import static com.winemall.simulation.MerchantLaws.require;
 
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.QuietHours;
-import com.winemall.contracts.WayToPay;
 import com.winemall.contracts.order.TransferAccount;
 import com.winemall.notification.content.MailContent;
 import com.winemall.notification.content.OrderMail;
@@ -98,11 +98,11 @@ final class NotificationLaws {
 
     private void theRequestIsTrue(OrderNotes notes, Order order) {
         var request = requests.getOrDefault(notes.id, Request.NONE);
-        var direct = order.directPayment();
+        var offline = order.offlinePayment();
         long owed;
         if (order.status().isPaid()) {
             owed = order.moneyMissing();
-        } else if (order.awaitsPayment() && (direct != null || hasLeftTheScreen(order))) {
+        } else if (order.awaitsPayment() && (offline != null || hasLeftTheScreen(order))) {
             owed = order.total() - notes.cash();
             if (owed <= 0) {
                 // Its payment only waits for that of another order in its box.
@@ -110,7 +110,7 @@ final class NotificationLaws {
             }
             var unknown = Duration.between(request.deadline, order.paymentDueAt());
             require(
-                    direct == null ? !QuietHours.isLong(unknown) : unknown.isZero(),
+                    offline == null ? !QuietHours.isLong(unknown) : unknown.isZero(),
                     REQUESTED,
                     "%s was asked to pay %s by %s, and the deadline is %s.",
                     notes.customer,
@@ -130,8 +130,8 @@ final class NotificationLaws {
                 owed);
         require(
                 owed == 0
-                        || direct == null
-                        || direct.way() != WayToPay.TRANSFER
+                        || offline == null
+                        || offline.method() != PaymentMethod.TRANSFER
                         || shop.bankAccount.equals(request.account),
                 REQUESTED,
                 "%s was asked to pay %s into an account that the shop has given up.",

@@ -1,7 +1,7 @@
 package com.winemall.simulation;
 
+import com.winemall.order.backoffice.statement.AmountBreakdown;
 import com.winemall.order.backoffice.statement.Booking;
-import com.winemall.order.backoffice.statement.Split;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,10 +11,10 @@ import java.util.Map;
 /// @param orders that were paid
 /// @param returned by refunds and chargebacks
 /// @param lines the sums for each wine and for the delivery, unless all of them are 0
-record Report(int orders, long returned, Map<Split.Subject, Booking.Line> lines) {
+record Report(int orders, long returned, Map<AmountBreakdown.Subject, Booking.Line> lines) {
 
     static Report of(List<Booking> bookings) {
-        Map<Split.Subject, Booking.Line> sums = new HashMap<>();
+        Map<AmountBreakdown.Subject, Booking.Line> sums = new HashMap<>();
         bookings.stream()
                 .flatMap(it -> it.lines().stream())
                 .forEach(it -> sums.merge(it.subject(), it, Report::sum));

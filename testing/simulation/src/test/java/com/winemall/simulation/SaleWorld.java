@@ -265,7 +265,7 @@ final class SaleWorld {
                         orchestrator::tick,
                         orders::tick,
                         orders::tickCalls,
-                        orders::tickReductions,
+                        orders::tickAdjustments,
                         stock::tick,
                         sale::tick)
                 .forEach(network::act);
@@ -500,7 +500,7 @@ final class SaleWorld {
                 ? Following.nothing()
                 : orders.change(
                         large.get(random.nextInt(large.size())).id(),
-                        it -> it.reductions().cancel(List.of(new OrderLine(item.wine(), 1)), why));
+                        it -> it.adjustments().cancel(List.of(new OrderLine(item.wine(), 1)), why));
     }
 
     private void changed(Order order) {

@@ -8,6 +8,8 @@ import com.winemall.contracts.outcome.OrderOutcome;
 import com.winemall.contracts.reply.AllotmentReply;
 import com.winemall.contracts.reply.ExtensionReply;
 import com.winemall.contracts.reply.ShortageChanged;
+import com.winemall.order.orders.core.Adjustment;
+import com.winemall.order.orders.core.AdjustmentId;
 import com.winemall.order.orders.core.Charge;
 import com.winemall.order.orders.core.ClosedDays;
 import com.winemall.order.orders.core.LineItem;
@@ -25,8 +27,6 @@ import com.winemall.order.orders.core.PaymentProvider.Intent;
 import com.winemall.order.orders.core.PaymentSteps;
 import com.winemall.order.orders.core.PaymentToken;
 import com.winemall.order.orders.core.Placement;
-import com.winemall.order.orders.core.Reduction;
-import com.winemall.order.orders.core.ReductionId;
 import com.winemall.order.orders.core.Refund;
 import com.winemall.order.orders.core.RefundState;
 import com.winemall.order.orders.core.RefundSteps;
@@ -68,7 +68,7 @@ final class SimulatedOrders implements SimulatedService {
     private final Map<OrderId, List<LineItem>> linesOrdered = new HashMap<>();
     private final Map<OrderId, Payment> payments = new LinkedHashMap<>();
     private final Map<OrderId, PaymentExtension> extensions = new LinkedHashMap<>();
-    private final Map<ReductionId, Reduction> reductions = new LinkedHashMap<>();
+    private final Map<AdjustmentId, Adjustment> adjustments = new LinkedHashMap<>();
     private final Map<UUID, Refund> refunds = new LinkedHashMap<>();
     private final Map<String, OrderDispute> disputes = new LinkedHashMap<>();
     private final Map<UUID, Withdrawal> withdrawals = new LinkedHashMap<>();
@@ -264,11 +264,11 @@ final class SimulatedOrders implements SimulatedService {
                         batch -> batch.all().forEach(it -> it.deadlines().skipClosedDays()));
     }
 
-    Following tickReductions() {
+    Following tickAdjustments() {
         var now = now();
-        for (var reduction : reductions.values()) {
-            if (isDue(reduction.dueAt(), now)) {
-                return change(reduction.orderId(), it -> it.reductions().handleDue());
+        for (var adjustment : adjustments.values()) {
+            if (isDue(adjustment.dueAt(), now)) {
+                return change(adjustment.orderId(), it -> it.adjustments().handleDue());
             }
         }
         return Following.nothing();
@@ -351,7 +351,7 @@ final class SimulatedOrders implements SimulatedService {
                 new OrderBatch.Sources(
                         _ -> payments.values(),
                         _ -> extensions.values(),
-                        _ -> reductions.values(),
+                        _ -> adjustments.values(),
                         _ -> refunds.values(),
                         _ -> disputes.values(),
                         _ -> withdrawals.values(),
@@ -393,7 +393,7 @@ final class SimulatedOrders implements SimulatedService {
             leases.remove(refund.id());
         }
         batch.changedExtensions().forEach(it -> extensions.put(it.orderId(), it));
-        batch.changedReductions().forEach(it -> reductions.put(it.id(), it));
+        batch.changedAdjustments().forEach(it -> adjustments.put(it.id(), it));
 
         batch.changedDisputes().forEach(it -> disputes.put(it.dispute().id(), it));
         batch.changedWithdrawals().forEach(it -> withdrawals.put(it.id(), it));
@@ -424,7 +424,7 @@ final class SimulatedOrders implements SimulatedService {
     boolean isSettled() {
         return orders.values().stream().allMatch(it -> it.dueAt() == null && !it.awaitsPayment())
                 && payments.values().stream().allMatch(it -> it.dueAt() == null)
-                && reductions.values().stream().allMatch(it -> it.dueAt() == null)
+                && adjustments.values().stream().allMatch(it -> it.dueAt() == null)
                 && refunds.values().stream().allMatch(it -> it.state().isPaid());
     }
 
@@ -442,9 +442,9 @@ final class SimulatedOrders implements SimulatedService {
     }
 
     /// Returns the amount of the order's payment at pick-up or by transfer, or 0 if it has none.
-    long paidDirectly(OrderId id) {
+    long paidOffline(OrderId id) {
         var payment = payments.get(id);
-        return payment != null && payment.isDirect() && payment.capturedAt() != null
+        return payment != null && payment.isOffline() && payment.capturedAt() != null
                 ? payment.amount()
                 : 0;
     }
@@ -461,8 +461,8 @@ final class SimulatedOrders implements SimulatedService {
         return refunds.values().stream().filter(it -> it.orderId().equals(id)).toList();
     }
 
-    List<Reduction> reductionsOf(OrderId id) {
-        return reductions.values().stream().filter(it -> it.orderId().equals(id)).toList();
+    List<Adjustment> adjustmentsOf(OrderId id) {
+        return adjustments.values().stream().filter(it -> it.orderId().equals(id)).toList();
     }
 
     List<ReturnedMoney> ledgerOf(OrderId id) {

@@ -15,7 +15,7 @@ interface SimulatedService {
     /// To be done after the commit.
     final class Following {
 
-        private final List<Sending> direct = new ArrayList<>();
+        private final List<Sending> offline = new ArrayList<>();
         private final List<Sending> outbox = new ArrayList<>();
         private final List<Runnable> calls = new ArrayList<>();
 
@@ -25,7 +25,7 @@ interface SimulatedService {
 
         /// Replies; redelivery makes them again.
         Following then(SimulatedService to, Message message) {
-            direct.add(new Sending(to, message));
+            offline.add(new Sending(to, message));
             return this;
         }
 
@@ -43,7 +43,7 @@ interface SimulatedService {
 
         /// Of another part of the same transaction.
         Following and(Following other) {
-            direct.addAll(other.direct);
+            offline.addAll(other.offline);
             outbox.addAll(other.outbox);
             calls.addAll(other.calls);
             return this;
@@ -51,7 +51,7 @@ interface SimulatedService {
 
         void send(Network network, boolean diedBeforeSending) {
             if (!diedBeforeSending) {
-                direct.forEach(sending -> network.send(sending.to, sending.message));
+                offline.forEach(sending -> network.send(sending.to, sending.message));
                 calls.forEach(Runnable::run);
             }
             outbox.forEach(sending -> network.sendFromOutbox(sending.to, List.of(sending.message)));

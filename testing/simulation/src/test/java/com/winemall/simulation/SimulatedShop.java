@@ -19,8 +19,8 @@ import com.winemall.order.backoffice.statement.SimulatedStatement;
 import com.winemall.order.orders.core.Checkout;
 import com.winemall.order.orders.core.ClosedDays;
 import com.winemall.order.orders.core.ClosedDays.Period;
+import com.winemall.order.orders.core.DepartedUnits;
 import com.winemall.order.orders.core.FulfilmentSettings;
-import com.winemall.order.orders.core.GoneUnits;
 import com.winemall.order.orders.core.LineItem;
 import com.winemall.order.orders.core.LockedOrder;
 import com.winemall.order.orders.core.Order;
@@ -302,7 +302,9 @@ final class SimulatedShop {
         List<Departure> departures = new ArrayList<>();
         for (var order : orders.all()) {
             var gone =
-                    new GoneUnits(order, orders.reductionsOf(order.id())).at(now()).get(wine.id());
+                    new DepartedUnits(order, orders.adjustmentsOf(order.id()))
+                            .at(now())
+                            .get(wine.id());
             if (gone != null) {
                 departures.add(
                         new Departure(
@@ -352,7 +354,7 @@ final class SimulatedShop {
 
     /// Returns the amount of the order's payment, in whichever way it was made.
     long paid(OrderNotes of) {
-        return provider.accountOf(of.id).captured + orders.paidDirectly(of.id);
+        return provider.accountOf(of.id).captured + orders.paidOffline(of.id);
     }
 
     /// Returns the sum of the VAT in all bookings of an order.
@@ -366,7 +368,7 @@ final class SimulatedShop {
                 orders.get(of.id),
                 of.paidAt,
                 paid(of),
-                orders.reductionsOf(of.id),
+                orders.adjustmentsOf(of.id),
                 orders.ledgerOf(of.id));
     }
 

@@ -13,13 +13,13 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ReturnReason;
 import com.winemall.contracts.order.Parcel;
+import com.winemall.order.orders.core.AdjustOrder;
+import com.winemall.order.orders.core.AdjustOrder.AmountFor;
+import com.winemall.order.orders.core.AdjustOrder.Outcome.Adjusted;
 import com.winemall.order.orders.core.ExtensionRules;
 import com.winemall.order.orders.core.FulfilmentHold;
 import com.winemall.order.orders.core.FulfilmentRules.Outcome.Done;
 import com.winemall.order.orders.core.Order;
-import com.winemall.order.orders.core.ReduceOrder;
-import com.winemall.order.orders.core.ReduceOrder.AmountFor;
-import com.winemall.order.orders.core.ReduceOrder.Outcome.Reduced;
 import com.winemall.order.orders.core.ReplacementRules;
 import com.winemall.order.orders.core.Shipment;
 import com.winemall.order.orders.core.Withdrawal;
@@ -373,8 +373,8 @@ final class StaffActions {
             return;
         }
         long costBefore = turn.laws().costOfBox(notes);
-        var outcome = turn.change(it -> it.reductions().cancel(bottles.lines(), BY_STAFF));
-        if (outcome instanceof Reduced || turn.order().status().isEnded()) {
+        var outcome = turn.change(it -> it.adjustments().cancel(bottles.lines(), BY_STAFF));
+        if (outcome instanceof Adjusted || turn.order().status().isEnded()) {
             turn.tell("The office cancels %s of %s.", bottles, notes);
             takenOut(turn, bottles, bottles.among(notes.announced), null, true, costBefore);
         }
@@ -395,7 +395,7 @@ final class StaffActions {
         var reason = turn.chance(25) ? turn.aReason() : null;
         boolean areOthers = !notes.announced.isEmpty() && turn.chance(20);
         var wanted =
-                new ReduceOrder(
+                new AdjustOrder(
                         bottles.lines(),
                         null,
                         "A reason",
@@ -404,15 +404,15 @@ final class StaffActions {
                         new AmountFor.WholeOrder(),
                         areOthers,
                         reason);
-        if (turn.change(it -> it.reductions().refund(wanted))
-                instanceof Reduced(_, var reduction)) {
+        if (turn.change(it -> it.adjustments().refund(wanted))
+                instanceof Adjusted(_, var adjustment)) {
             turn.tell(
                     "The office refunds %s of %s%s%s with %,d, %s.",
                     bottles,
                     notes,
                     wordsFor(reason),
                     areOthers ? ", besides the announced ones," : "",
-                    reduction.amount(),
+                    adjustment.amount(),
                     wordsFor(restock));
             takenOut(
                     turn,
@@ -482,8 +482,8 @@ final class StaffActions {
         var reason = asAnnounced < inFull && inFull <= amount ? ReturnReason.FAULTY : null;
         long worth = reason == null ? asAnnounced : inFull;
         long costBefore = turn.laws().costOfBox(notes);
-        var wanted = new ReduceOrder(bottle.lines(), amount, "A reason", null, false);
-        if (turn.change(it -> it.reductions().refund(wanted)) instanceof Reduced) {
+        var wanted = new AdjustOrder(bottle.lines(), amount, "A reason", null, false);
+        if (turn.change(it -> it.adjustments().refund(wanted)) instanceof Adjusted) {
             turn.tell(
                     "The office types %,d for the announced %s of %s, where %,d is suggested.",
                     amount, bottle, notes, asAnnounced);
@@ -496,7 +496,7 @@ final class StaffActions {
     }
 
     private static long quote(Turn turn, Bottles bottles, ReturnReason reason) {
-        return turn.change(it -> it.reductions().quoteForStaff(bottles.lines(), false, reason))
+        return turn.change(it -> it.adjustments().quoteForStaff(bottles.lines(), false, reason))
                 .orElseThrow()
                 .refund();
     }
@@ -515,8 +515,8 @@ final class StaffActions {
                                 new AmountFor.Delivery(),
                                 new AmountFor.WholeOrder()));
         var wanted =
-                new ReduceOrder(List.of(), amount, "A reason", null, false, subject, false, null);
-        if (turn.change(it -> it.reductions().refund(wanted)) instanceof Reduced) {
+                new AdjustOrder(List.of(), amount, "A reason", null, false, subject, false, null);
+        if (turn.change(it -> it.adjustments().refund(wanted)) instanceof Adjusted) {
             var cheaper =
                     switch (subject) {
                         case AmountFor.Wine _ -> List.of(wine);

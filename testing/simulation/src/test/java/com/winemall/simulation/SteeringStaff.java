@@ -3,11 +3,11 @@ package com.winemall.simulation;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ReturnReason;
+import com.winemall.order.orders.core.AdjustOrder;
 import com.winemall.order.orders.core.LineItem;
 import com.winemall.order.orders.core.LockedOrder;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderStatus;
-import com.winemall.order.orders.core.ReduceOrder;
 import com.winemall.order.sales.core.BallotEntry;
 import com.winemall.order.sales.core.BallotEntryRules;
 import com.winemall.order.sales.core.BallotTerms;
@@ -42,7 +42,7 @@ record SteeringStaff(Random random, SimulatedSale sale, SimulatedOrders orders, 
             case 7 -> withAny(List.copyOf(sale.ballot.entries.values()), this::excludeOrReadmit);
             case 8 -> withAny(List.copyOf(sale.ballot.entries.values()), this::deleteTheAccount);
             case 9 -> changeAnOrder((it, _) -> it.cancel(BY_STAFF));
-            case 10 -> changeAnOrder((it, unit) -> it.reductions().cancel(unit, BY_STAFF));
+            case 10 -> changeAnOrder((it, unit) -> it.adjustments().cancel(unit, BY_STAFF));
             case 11, 12 -> changeAnOrder(this::refund);
             case 13 -> withAny(sale.orders(), this::blockTheWinner);
             default ->
@@ -81,7 +81,7 @@ record SteeringStaff(Random random, SimulatedSale sale, SimulatedOrders orders, 
                         : by > 0 ? window.plusSeconds(10) : Duration.ofSeconds(5),
                 it.safeguards(),
                 it.message(),
-                it.waysToPay(),
+                it.paymentMethods(),
                 it.minimumBottles(),
                 term == 3
                         ? new BallotTerms(
@@ -135,15 +135,15 @@ record SteeringStaff(Random random, SimulatedSale sale, SimulatedOrders orders, 
 
     /// Staff may also claim that the customer has asked for the refund.
     private void refund(LockedOrder order, List<OrderLine> unit) {
-        order.reductions()
+        order.adjustments()
                 .refund(
-                        new ReduceOrder(
+                        new AdjustOrder(
                                 unit,
                                 null,
                                 "Asked for",
                                 null,
                                 random.nextBoolean(),
-                                new ReduceOrder.AmountFor.WholeOrder(),
+                                new AdjustOrder.AmountFor.WholeOrder(),
                                 false,
                                 random.nextBoolean() ? ReturnReason.CHANGED_MIND : null));
     }

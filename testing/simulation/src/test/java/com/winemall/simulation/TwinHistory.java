@@ -2,8 +2,8 @@ package com.winemall.simulation;
 
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.ReturnReason;
+import com.winemall.order.orders.core.AdjustOrder;
 import com.winemall.order.orders.core.Order;
-import com.winemall.order.orders.core.ReduceOrder;
 import com.winemall.order.orders.core.Shipment;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -65,7 +65,7 @@ final class TwinHistory {
             shop.change(
                     copy.id,
                     it ->
-                            it.reductions()
+                            it.adjustments()
                                     .cancel(bottles.lines(), new Order.Cancellation(reason, null)));
         }
     }
@@ -91,17 +91,17 @@ final class TwinHistory {
     private void refundOneByOne(OrderNotes copy, Bottles bottles, ReturnReason reason) {
         for (var wine : bottles.wines()) {
             var one =
-                    new ReduceOrder(
+                    new AdjustOrder(
                             Bottles.of(wine, 1).lines(),
                             null,
                             "A reason",
                             null,
                             true,
-                            new ReduceOrder.AmountFor.WholeOrder(),
+                            new AdjustOrder.AmountFor.WholeOrder(),
                             false,
                             reason);
             for (int left = bottles.count(wine); left > 0; left--) {
-                shop.change(copy.id, it -> it.reductions().refund(one));
+                shop.change(copy.id, it -> it.adjustments().refund(one));
             }
         }
     }

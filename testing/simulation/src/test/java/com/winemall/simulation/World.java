@@ -9,7 +9,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
-import com.winemall.contracts.WayToPay;
+import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.orchestrator.saga.ChargeSettings;
 import com.winemall.orchestrator.saga.Decider;
@@ -17,15 +17,16 @@ import com.winemall.orchestrator.saga.Saga;
 import com.winemall.orchestrator.saga.SagaMessage.OperatorAction;
 import com.winemall.orchestrator.saga.SagaState;
 import com.winemall.orchestrator.saga.SagaTimes;
-import com.winemall.order.orders.core.Cancelled;
+import com.winemall.order.orders.core.AdjustOrder;
+import com.winemall.order.orders.core.CancellationOutcome;
 import com.winemall.order.orders.core.Checkout;
-import com.winemall.order.orders.core.DirectPaymentRules;
 import com.winemall.order.orders.core.Fulfilment;
 import com.winemall.order.orders.core.FulfilmentRules;
 import com.winemall.order.orders.core.FulfilmentSettings;
 import com.winemall.order.orders.core.LineItem;
 import com.winemall.order.orders.core.LockedOrder;
 import com.winemall.order.orders.core.MoneyEntry;
+import com.winemall.order.orders.core.OfflinePaymentRules;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderOrigin;
 import com.winemall.order.orders.core.OrderSettings;
@@ -35,7 +36,6 @@ import com.winemall.order.orders.core.PaymentProvider.Money;
 import com.winemall.order.orders.core.PaymentSettings;
 import com.winemall.order.orders.core.PaymentStatus;
 import com.winemall.order.orders.core.Placement;
-import com.winemall.order.orders.core.ReduceOrder;
 import com.winemall.order.orders.core.RefundState;
 import com.winemall.order.orders.core.Shipment;
 import com.winemall.order.orders.core.Store;
@@ -230,7 +230,7 @@ final class World {
         List.<Supplier<Following>>of(
                         orchestrator::tick,
                         orders::tick,
-                        orders::tickReductions,
+                        orders::tickAdjustments,
                         orders::tickCalls,
                         this::staffPayBack,
                         stock::tick)
@@ -286,19 +286,21 @@ final class World {
         perhaps(10, 3, () -> cancel(id));
         perhaps(15, 100, () -> cancel(id));
         perhaps(10, 200, () -> cancel(id));
-        perhaps(20, 200, id, it -> it.reductions().cancel(oneBottle, BY_CUSTOMER));
+        perhaps(20, 200, id, it -> it.adjustments().cancel(oneBottle, BY_CUSTOMER));
         perhaps(
                 15,
                 300,
                 id,
-                it -> it.reductions().refund(new ReduceOrder(oneBottle, null, "cork", null, true)));
+                it ->
+                        it.adjustments()
+                                .refund(new AdjustOrder(oneBottle, null, "cork", null, true)));
         perhaps(
                 10,
                 300,
                 id,
                 it ->
-                        it.reductions()
-                                .refund(new ReduceOrder(oneBottle, null, "broken", null, false)));
+                        it.adjustments()
+                                .refund(new AdjustOrder(oneBottle, null, "broken", null, false)));
         perhaps(20, 70, id, it -> it.extension().request());
         perhaps(20, 200, id, it -> it.fulfilment().pack());
         perhaps(25, 200, id, it -> it.fulfilment().ship(new Shipment("Vine Post", "1")));
@@ -333,7 +335,7 @@ final class World {
         return orders.change(
                 id,
                 it -> {
-                    if (it.cancel(BY_CUSTOMER) instanceof Cancelled.Done) {
+                    if (it.cancel(BY_CUSTOMER) instanceof CancellationOutcome.Done) {
                         cancelled.add(id);
                     }
                 });
@@ -364,7 +366,7 @@ final class World {
         var id = order.id();
         int kind = random.nextInt(100);
         if (random.nextInt(5) == 0) {
-            paysDirectly(id);
+            paysOffline(id);
             if (random.nextInt(4) > 0) {
                 return;
             }
@@ -393,17 +395,17 @@ final class World {
     }
 
     /// The money may be too little or too much, and may come twice or too late.
-    private void paysDirectly(OrderId id) {
+    private void paysOffline(OrderId id) {
         var choice =
-                new DirectPaymentRules.Choice(
-                        WayToPay.TRANSFER,
+                new OfflinePaymentRules.Choice(
+                        PaymentMethod.TRANSFER,
                         PAYMENT_WINDOW.multipliedBy(2),
                         PICKUP_CODE,
                         null,
                         null,
                         null,
                         null);
-        perhaps(100, 40, id, it -> it.directPayment().choose(choice));
+        perhaps(100, 40, id, it -> it.offlinePayment().choose(choice));
         for (int percent : List.of(90, 30)) {
             long difference = random.nextInt(3) == 0 ? random.nextInt(-1_000, 1_000) : 0;
             perhaps(
@@ -416,14 +418,14 @@ final class World {
 
     private void record(LockedOrder locked, MoneyEntry.Kind kind, long amount) {
         var entry =
-                new DirectPaymentRules.NewEntry(
+                new OfflinePaymentRules.NewEntry(
                         new UUID(9, random.nextLong()),
                         kind,
                         MoneyEntry.Means.TRANSFER,
                         amount,
                         "Lee");
         if (amount > 0
-                && locked.directPayment().record(entry, true)
+                && locked.offlinePayment().record(entry, true)
                         instanceof FulfilmentRules.Outcome.Done) {
             network.tell("staff record", entry, locked.order().id());
             cash.merge(

@@ -9,11 +9,11 @@ import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
+import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ReducedLine;
 import com.winemall.contracts.ReturnReason;
 import com.winemall.contracts.SaleId;
-import com.winemall.contracts.WayToPay;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.WireName;
 import java.time.Duration;
@@ -89,16 +89,16 @@ public sealed interface OrderEvent extends Message {
             implements OrderEvent {}
 
     /// The customer will pay at pick-up or by transfer, and the stock is held until the deadline.
-    /// It is sent again if the customer changes the way.
+    /// It is sent again if the customer changes the payment method.
     ///
     /// @param amount what is left to pay, in minor units
     /// @param code shown by the customer at the counter; it and the store are absent for a transfer
     @WireName("WayToPayChosen")
-    record WayToPayChosen(
+    record PaymentMethodChosen(
             OrderId orderId,
             long version,
             CustomerId customerId,
-            WayToPay way,
+            PaymentMethod way,
             long amount,
             Instant paymentDueAt,
             @Nullable String code,
@@ -120,7 +120,7 @@ public sealed interface OrderEvent extends Message {
             OrderId orderId,
             long version,
             CustomerId customerId,
-            WayToPay way,
+            PaymentMethod way,
             long amount,
             @Nullable Instant paymentDueAt,
             @Nullable String code,

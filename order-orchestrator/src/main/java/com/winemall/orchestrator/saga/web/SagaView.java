@@ -11,6 +11,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.Shortage;
 import com.winemall.contracts.Titled;
+import com.winemall.contracts.Topic;
 import com.winemall.contracts.order.OrderEvent.OrderReduced;
 import com.winemall.orchestrator.saga.LogEntry;
 import com.winemall.orchestrator.saga.Saga;
@@ -131,7 +132,7 @@ record SagaView(
 
         static LogView of(LogEntry entry) {
             var message = entry.message();
-            return new LogView(entry, message == null ? null : message.getClass().getSimpleName());
+            return new LogView(entry, message == null ? null : Topic.nameOf(message.getClass()));
         }
     }
 }

@@ -3,9 +3,9 @@ package com.winemall.orchestrator.saga.web;
 import com.winemall.contracts.Bottles;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CouponProblem;
+import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.Shortage;
-import com.winemall.contracts.WayToPay;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.AddressChanged;
 import com.winemall.contracts.order.OrderEvent.DeliveryWithdrawn;
@@ -317,9 +317,11 @@ final class Timeline {
                 }
                 tell("REFUND", Outcome.WAITING, "refund.failed", texts.money(it.amount()));
             }
-            case OrderEvent.WayToPayChosen it ->
+            case OrderEvent.PaymentMethodChosen it ->
                     tell(
-                            it.way() == WayToPay.TRANSFER ? "PAY_BY_TRANSFER" : "PAY_AT_PICKUP",
+                            it.way() == PaymentMethod.TRANSFER
+                                    ? "PAY_BY_TRANSFER"
+                                    : "PAY_AT_PICKUP",
                             Outcome.WAITING,
                             "direct." + it.way(),
                             texts.money(it.amount()),

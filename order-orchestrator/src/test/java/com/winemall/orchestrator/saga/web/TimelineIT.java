@@ -23,11 +23,11 @@ import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CouponProblem;
 import com.winemall.contracts.Language;
 import com.winemall.contracts.LocalizedText;
+import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.ReducedLine;
 import com.winemall.contracts.Shortage;
-import com.winemall.contracts.WayToPay;
 import com.winemall.contracts.coupon.CouponCommand.RedeemCoupon;
 import com.winemall.contracts.coupon.CouponCommand.ReturnCoupon;
 import com.winemall.contracts.order.OrderEvent;
@@ -42,8 +42,8 @@ import com.winemall.contracts.order.OrderEvent.OrderReady;
 import com.winemall.contracts.order.OrderEvent.OrderReduced;
 import com.winemall.contracts.order.OrderEvent.OrderRefunded;
 import com.winemall.contracts.order.OrderEvent.OrderShipped;
+import com.winemall.contracts.order.OrderEvent.PaymentMethodChosen;
 import com.winemall.contracts.order.OrderEvent.ShipmentWithdrawn;
-import com.winemall.contracts.order.OrderEvent.WayToPayChosen;
 import com.winemall.contracts.order.Parcel;
 import com.winemall.contracts.order.Purchase;
 import com.winemall.contracts.outcome.OrderOutcome.OrderAwaitingStock;
@@ -139,11 +139,11 @@ class TimelineIT {
         var received = MoneyRecorded.Kind.RECEIVED;
 
         mall.publish(
-                new WayToPayChosen(
+                new PaymentMethodChosen(
                         id,
                         3,
                         customer,
-                        WayToPay.TRANSFER,
+                        PaymentMethod.TRANSFER,
                         55_000,
                         due,
                         null,

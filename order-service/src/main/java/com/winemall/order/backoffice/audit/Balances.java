@@ -8,8 +8,8 @@ import com.winemall.contracts.OrderId;
 import com.winemall.order.backoffice.statement.Booking;
 import com.winemall.order.backoffice.statement.MoneyMovements;
 import com.winemall.order.orders.Orders;
+import com.winemall.order.orders.core.AmountOwed;
 import com.winemall.order.orders.core.Order;
-import com.winemall.order.orders.core.Owed;
 import com.winemall.order.orders.core.PaymentMode;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -30,8 +30,8 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/// Provides the sum of each paid order's bookings, as the statement has them, and what is [Owed].
-/// The audit of the whole shop compares the two.
+/// Provides the sum of each paid order's bookings, as the statement has them, and what is
+/// [AmountOwed]. The audit of the whole shop compares the two.
 @Component
 class Balances implements ComputedFacts {
 
@@ -137,15 +137,15 @@ class Balances implements ComputedFacts {
         return orders.findAll(all).stream().collect(Collectors.toMap(Order::id, it -> it));
     }
 
-    private static Map<OrderId, Owed> owed(Collection<Order> orders) {
+    private static Map<OrderId, AmountOwed> owed(Collection<Order> orders) {
         var boxes =
                 orders.stream()
                         .collect(
                                 Collectors.groupingBy(it ->
                                         Objects.requireNonNullElse(
                                                 it.handover().boxId(), it.id())));
-        Map<OrderId, Owed> owed = new HashMap<>();
-        boxes.values().forEach(box -> owed.putAll(Owed.of(box)));
+        Map<OrderId, AmountOwed> owed = new HashMap<>();
+        boxes.values().forEach(box -> owed.putAll(AmountOwed.of(box)));
         return owed;
     }
 

@@ -101,7 +101,7 @@ class OrderAudit {
                 """);
     }
 
-    /// Order, payment and reductions change in one transaction, so this needs no grace period.
+    /// Order, payment and adjustments change in one transaction, so this needs no grace period.
     @Bean
     Invariant paymentsMatchTheirTotals() {
         return new Invariant(
@@ -126,7 +126,7 @@ class OrderAudit {
                 """);
     }
 
-    /// No ledger can confirm a direct payment, so it is compared with the entries of staff. Any
+    /// No ledger can confirm an offline payment, so it is compared with the entries of staff. Any
     /// difference must be the order's balance, which staff see as a task.
     @Bean
     Invariant recordedMoneyIsAccountedFor() {
@@ -215,7 +215,7 @@ class OrderAudit {
     }
 
     @Bean
-    Invariant reductionsAreSettled() {
+    Invariant adjustmentsAreSettled() {
         return new Invariant(
                 AuditRule.REDUCTION_IS_SETTLED,
 """

@@ -11,7 +11,7 @@ import org.springframework.context.annotation.Configuration;
 class PublishedFacts {
 
     /// The mails that the customer of each paid order must have. A mail about something that
-    /// happened more than 30 days ago would come too late, and is not expected. `RestatementRules`
+    /// happened more than 30 days ago would come too late, and is not expected. `RepublishRules`
     /// makes the event for each of these items.
     @Bean
     AuditFacts dueMails() {

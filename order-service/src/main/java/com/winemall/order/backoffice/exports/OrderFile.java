@@ -54,7 +54,7 @@ record OrderFile(OrderList orders, Search search, @Nullable OrderId after) {
         var shipment = order.handover().shipment();
         var wanted = order.fulfilment();
         var address = wanted == null ? null : wanted.address();
-        var direct = order.directPayment();
+        var offline = order.offlinePayment();
         file.row(
                 order.id(),
                 order.placedAt(),
@@ -87,8 +87,8 @@ record OrderFile(OrderList orders, Search search, @Nullable OrderId after) {
                 order.isRefunded(),
                 order.handover().boxId(),
                 address == null ? null : address.town(),
-                direct == null ? null : direct.way(),
-                direct == null ? null : direct.received());
+                offline == null ? null : offline.method(),
+                offline == null ? null : offline.received());
     }
 
     /// Returns the wine's id as long as the order does not know its title.

@@ -1,46 +1,46 @@
 package com.winemall.order.backoffice.exports;
 
-import static com.winemall.order.backoffice.workbooks.Heading.ADDRESS;
-import static com.winemall.order.backoffice.workbooks.Heading.BOTTLES;
-import static com.winemall.order.backoffice.workbooks.Heading.BOX;
-import static com.winemall.order.backoffice.workbooks.Heading.BUYER;
-import static com.winemall.order.backoffice.workbooks.Heading.CARRIER;
-import static com.winemall.order.backoffice.workbooks.Heading.COUNTRY;
-import static com.winemall.order.backoffice.workbooks.Heading.COUPON;
-import static com.winemall.order.backoffice.workbooks.Heading.DELIVERY_COST;
-import static com.winemall.order.backoffice.workbooks.Heading.DIRECT_PAYMENT;
-import static com.winemall.order.backoffice.workbooks.Heading.DISCOUNT;
-import static com.winemall.order.backoffice.workbooks.Heading.EMAIL;
-import static com.winemall.order.backoffice.workbooks.Heading.FULFILMENT;
-import static com.winemall.order.backoffice.workbooks.Heading.GROSS;
-import static com.winemall.order.backoffice.workbooks.Heading.HOLD;
-import static com.winemall.order.backoffice.workbooks.Heading.NET;
-import static com.winemall.order.backoffice.workbooks.Heading.NOTE;
-import static com.winemall.order.backoffice.workbooks.Heading.ORDER_ID;
-import static com.winemall.order.backoffice.workbooks.Heading.ORDER_NUMBER;
-import static com.winemall.order.backoffice.workbooks.Heading.PACKED_AT;
-import static com.winemall.order.backoffice.workbooks.Heading.PHONE;
-import static com.winemall.order.backoffice.workbooks.Heading.PLACED_AT;
-import static com.winemall.order.backoffice.workbooks.Heading.POSTAL_CODE;
-import static com.winemall.order.backoffice.workbooks.Heading.QUANTITY;
-import static com.winemall.order.backoffice.workbooks.Heading.REASON;
-import static com.winemall.order.backoffice.workbooks.Heading.RECEIVED;
-import static com.winemall.order.backoffice.workbooks.Heading.RECIPIENT;
-import static com.winemall.order.backoffice.workbooks.Heading.SKU;
-import static com.winemall.order.backoffice.workbooks.Heading.STATUS;
-import static com.winemall.order.backoffice.workbooks.Heading.STORE;
-import static com.winemall.order.backoffice.workbooks.Heading.SUBTOTAL;
-import static com.winemall.order.backoffice.workbooks.Heading.TOWN;
-import static com.winemall.order.backoffice.workbooks.Heading.TRACKING_NUMBER;
-import static com.winemall.order.backoffice.workbooks.Heading.UNIT_PRICE;
-import static com.winemall.order.backoffice.workbooks.Heading.VAT;
-import static com.winemall.order.backoffice.workbooks.Heading.VAT_RATE;
-import static com.winemall.order.backoffice.workbooks.Heading.WINE;
-import static com.winemall.order.backoffice.workbooks.Heading.WINES;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.ADDRESS;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.BOTTLES;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.BOX;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.BUYER;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.CARRIER;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.COUNTRY;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.COUPON;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.DELIVERY_COST;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.DISCOUNT;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.EMAIL;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.FULFILMENT;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.GROSS;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.HOLD;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.NET;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.NOTE;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.OFFLINE_PAYMENT;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.ORDER_ID;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.ORDER_NUMBER;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.PACKED_AT;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.PHONE;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.PLACED_AT;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.POSTAL_CODE;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.QUANTITY;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.REASON;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.RECEIVED;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.RECIPIENT;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.SKU;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.STATUS;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.STORE;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.SUBTOTAL;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.TOWN;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.TRACKING_NUMBER;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.UNIT_PRICE;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.VAT;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.VAT_RATE;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.WINE;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.WINES;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.order.backoffice.statement.IncludedVat;
-import com.winemall.order.backoffice.workbooks.Heading;
+import com.winemall.order.backoffice.workbooks.ColumnHeading;
 import com.winemall.order.backoffice.workbooks.StaffWorkbook;
 import com.winemall.order.orders.Orders;
 import com.winemall.order.orders.core.Fulfilment;
@@ -56,10 +56,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Writes orders for people: a sheet with a row for each order, which is also the packing list, and
-/// a sheet with a row for each line. The amounts are what the orders cost now, after reductions.
+/// a sheet with a row for each line. The amounts are what the orders cost now, after adjustments.
 record OrderSheets(OrderFile selection, Orders orders, StaffWorkbook file) {
 
-    private static final List<Heading> OF_ORDERS =
+    private static final List<ColumnHeading> OF_ORDERS =
             List.of(
                     ORDER_NUMBER,
                     PLACED_AT,
@@ -91,11 +91,11 @@ record OrderSheets(OrderFile selection, Orders orders, StaffWorkbook file) {
                     VAT,
                     GROSS,
                     VAT_RATE,
-                    DIRECT_PAYMENT,
+                    OFFLINE_PAYMENT,
                     RECEIVED,
                     ORDER_ID);
 
-    private static final List<Heading> OF_LINES =
+    private static final List<ColumnHeading> OF_LINES =
             List.of(
                     ORDER_NUMBER,
                     PLACED_AT,
@@ -145,7 +145,7 @@ record OrderSheets(OrderFile selection, Orders orders, StaffWorkbook file) {
         var shipment = order.handover().shipment();
         var wanted = order.fulfilment();
         var address = wanted == null ? null : wanted.address();
-        var direct = order.directPayment();
+        var offline = order.offlinePayment();
         long vat = new IncludedVat(vatPercent(order)).add(order.total());
         file.row(
                 order.id().number(),
@@ -180,8 +180,8 @@ record OrderSheets(OrderFile selection, Orders orders, StaffWorkbook file) {
                 file.money(vat),
                 file.money(order.total()),
                 vatPercent(order),
-                direct == null ? null : words.of(direct.way()),
-                direct == null ? null : file.money(direct.received()),
+                offline == null ? null : words.of(offline.method()),
+                offline == null ? null : file.money(offline.received()),
                 order.id());
     }
 

@@ -3,10 +3,11 @@ package com.winemall.order.backoffice.reports;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.LocalizedText;
+import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.Titled;
-import com.winemall.contracts.WayToPay;
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// @param delivery what the orders paid for delivery; with `wines` and `other` it makes the total
 /// @param other money that no line of an order explains, such as a late charge of another amount
 /// @param outsideSales the orders from the shelf; with `sales` they make the total
-/// @param ways each way of paying that has bookings
+/// @param ways each payment method that has bookings
 /// @param days each day of the period
 /// @param counts how many rows each list would have without a limit
 record SalesReport(
@@ -34,7 +35,7 @@ record SalesReport(
         List<CustomerSales> customers,
         List<SaleEarnings> sales,
         SalesFigures outsideSales,
-        List<WaySales> ways,
+        List<PaymentMethodSales> ways,
         List<DaySales> days,
         ReportCounts counts) {
 
@@ -56,7 +57,8 @@ record SalesReport(
             @Nullable String email,
             SalesFigures figures) {}
 
-    record WaySales(WayToPay way, SalesFigures figures) {}
+    @Schema(name = "WaySales")
+    record PaymentMethodSales(PaymentMethod way, SalesFigures figures) {}
 
     record SaleEarnings(ReportedSale sale, SalesFigures figures) {}
 

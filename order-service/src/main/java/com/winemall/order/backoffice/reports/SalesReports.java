@@ -5,14 +5,14 @@ import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import com.winemall.contracts.SaleId;
 import com.winemall.order.backoffice.reports.SalesReport.CustomerSales;
 import com.winemall.order.backoffice.reports.SalesReport.DaySales;
+import com.winemall.order.backoffice.reports.SalesReport.PaymentMethodSales;
 import com.winemall.order.backoffice.reports.SalesReport.ReportCounts;
 import com.winemall.order.backoffice.reports.SalesReport.ReportedSale;
 import com.winemall.order.backoffice.reports.SalesReport.SaleEarnings;
-import com.winemall.order.backoffice.reports.SalesReport.WaySales;
 import com.winemall.order.backoffice.reports.SalesReport.WineSales;
+import com.winemall.order.backoffice.statement.AmountBreakdown;
 import com.winemall.order.backoffice.statement.Ledger;
-import com.winemall.order.backoffice.statement.Split;
-import com.winemall.order.backoffice.workbooks.Names;
+import com.winemall.order.backoffice.workbooks.LookupCache;
 import com.winemall.settings.CurrentSettings;
 import java.time.LocalDate;
 import java.util.Comparator;
@@ -43,7 +43,7 @@ class SalesReports {
     }
 
     /// @param limit the most rows of each list
-    SalesReport of(Scope scope, Names names, int limit) {
+    SalesReport of(Scope scope, LookupCache names, int limit) {
         var tally = new SalesTally(settings.get().zone());
         scope.ledger().batches().forEach(batch -> batch.forEach(tally::add));
         var from =
@@ -60,20 +60,20 @@ class SalesReports {
                 scope.sale(),
                 tally.total,
                 wines(tally, names, limit),
-                tally.withoutWine.getOrDefault(Split.NoWine.DELIVERY, SalesFigures.ZERO),
-                tally.withoutWine.getOrDefault(Split.NoWine.OTHER, SalesFigures.ZERO),
+                tally.withoutWine.getOrDefault(AmountBreakdown.NoWine.DELIVERY, SalesFigures.ZERO),
+                tally.withoutWine.getOrDefault(AmountBreakdown.NoWine.OTHER, SalesFigures.ZERO),
                 customers(tally, names, limit),
                 earnings(tally, limit),
                 tally.outsideSales,
-                best(tally.byWay, tally.byWay.size()).stream()
-                        .map(it -> new WaySales(it.getKey(), it.getValue()))
+                best(tally.byMethod, tally.byMethod.size()).stream()
+                        .map(it -> new PaymentMethodSales(it.getKey(), it.getValue()))
                         .toList(),
                 from == null || until == null ? List.of() : days(tally, from, until),
                 new ReportCounts(
                         tally.byWine.size(), tally.byCustomer.size(), tally.bySale.size()));
     }
 
-    private static List<WineSales> wines(SalesTally tally, Names names, int limit) {
+    private static List<WineSales> wines(SalesTally tally, LookupCache names, int limit) {
         var best = best(tally.byWine, limit);
         names.lookUpSkus(best.stream().map(Map.Entry::getKey));
         return best.stream()
@@ -90,7 +90,7 @@ class SalesReports {
                 .toList();
     }
 
-    private static List<CustomerSales> customers(SalesTally tally, Names names, int limit) {
+    private static List<CustomerSales> customers(SalesTally tally, LookupCache names, int limit) {
         var best = best(tally.byCustomer, limit);
         names.lookUpBuyers(best.stream().map(Map.Entry::getKey));
         return best.stream()

@@ -1,30 +1,30 @@
 package com.winemall.order.backoffice.reports;
 
-import static com.winemall.order.backoffice.workbooks.Heading.BOTTLES;
-import static com.winemall.order.backoffice.workbooks.Heading.BUYER;
-import static com.winemall.order.backoffice.workbooks.Heading.CURRENCY;
-import static com.winemall.order.backoffice.workbooks.Heading.DAY;
-import static com.winemall.order.backoffice.workbooks.Heading.DISCOUNT;
-import static com.winemall.order.backoffice.workbooks.Heading.EMAIL;
-import static com.winemall.order.backoffice.workbooks.Heading.FIRST_DAY;
-import static com.winemall.order.backoffice.workbooks.Heading.GROSS;
-import static com.winemall.order.backoffice.workbooks.Heading.KIND;
-import static com.winemall.order.backoffice.workbooks.Heading.LAST_DAY;
-import static com.winemall.order.backoffice.workbooks.Heading.NET;
-import static com.winemall.order.backoffice.workbooks.Heading.ORDERS;
-import static com.winemall.order.backoffice.workbooks.Heading.PAID;
-import static com.winemall.order.backoffice.workbooks.Heading.QUANTITY;
-import static com.winemall.order.backoffice.workbooks.Heading.RELEASE;
-import static com.winemall.order.backoffice.workbooks.Heading.RETURNED;
-import static com.winemall.order.backoffice.workbooks.Heading.SKU;
-import static com.winemall.order.backoffice.workbooks.Heading.VAT;
-import static com.winemall.order.backoffice.workbooks.Heading.WAY_TO_PAY;
-import static com.winemall.order.backoffice.workbooks.Heading.WINE;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.BOTTLES;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.BUYER;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.CURRENCY;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.DAY;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.DISCOUNT;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.EMAIL;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.FIRST_DAY;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.GROSS;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.KIND;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.LAST_DAY;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.NET;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.ORDERS;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.PAID;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.PAYMENT_METHOD;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.QUANTITY;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.RELEASE;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.RETURNED;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.SKU;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.VAT;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.WINE;
 
+import com.winemall.order.backoffice.statement.AmountBreakdown;
 import com.winemall.order.backoffice.statement.Ledger;
 import com.winemall.order.backoffice.statement.LedgerSheets;
-import com.winemall.order.backoffice.statement.Split;
-import com.winemall.order.backoffice.workbooks.Heading;
+import com.winemall.order.backoffice.workbooks.ColumnHeading;
 import com.winemall.order.backoffice.workbooks.StaffWorkbook;
 import java.io.IOException;
 import java.util.Arrays;
@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 /// sorted and added up; the first sheet has the totals.
 record SalesSheets(SalesReport report, Ledger ledger, StaffWorkbook file) {
 
-    private static final List<Heading> FIGURES =
+    private static final List<ColumnHeading> FIGURES =
             List.of(ORDERS, QUANTITY, BOTTLES, DISCOUNT, PAID, RETURNED, NET, VAT, GROSS);
 
     void write() throws IOException {
@@ -54,8 +54,9 @@ record SalesSheets(SalesReport report, Ledger ledger, StaffWorkbook file) {
         for (var it : report.wines()) {
             row(it.figures(), it.sku(), words.of(it.title()));
         }
-        rowUnlessEmpty(report.delivery(), null, ledgerSheets.nameOf(Split.NoWine.DELIVERY));
-        rowUnlessEmpty(report.other(), null, ledgerSheets.nameOf(Split.NoWine.OTHER));
+        rowUnlessEmpty(
+                report.delivery(), null, ledgerSheets.nameOf(AmountBreakdown.NoWine.DELIVERY));
+        rowUnlessEmpty(report.other(), null, ledgerSheets.nameOf(AmountBreakdown.NoWine.OTHER));
 
         sheet("sheet.byCustomer", BUYER, EMAIL);
         for (var it : report.customers()) {
@@ -73,7 +74,7 @@ record SalesSheets(SalesReport report, Ledger ledger, StaffWorkbook file) {
         }
         rowUnlessEmpty(report.outsideSales(), words.of("cell.otherOrders"), null);
 
-        sheet("sheet.byWay", WAY_TO_PAY);
+        sheet("sheet.byMethod", PAYMENT_METHOD);
         for (var it : report.ways()) {
             row(it.figures(), words.of(it.way()));
         }
@@ -85,7 +86,7 @@ record SalesSheets(SalesReport report, Ledger ledger, StaffWorkbook file) {
         ledgerSheets.lines();
     }
 
-    private void sheet(String key, Heading... first) throws IOException {
+    private void sheet(String key, ColumnHeading... first) throws IOException {
         file.sheet(key, Stream.concat(Stream.of(first), FIGURES.stream()).toList());
     }
 

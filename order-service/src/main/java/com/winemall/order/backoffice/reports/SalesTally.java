@@ -2,11 +2,11 @@ package com.winemall.order.backoffice.reports;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.LocalizedText;
+import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
-import com.winemall.contracts.WayToPay;
+import com.winemall.order.backoffice.statement.AmountBreakdown;
 import com.winemall.order.backoffice.statement.Booking;
-import com.winemall.order.backoffice.statement.Split;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.EnumMap;
@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Adds up bookings by wine, by customer, by sale, by way of paying and by day. Each of these has
+/// Adds up bookings by wine, by customer, by sale, by payment method and by day. Each of these has
 /// the same total.
 final class SalesTally {
 
@@ -25,11 +25,12 @@ final class SalesTally {
 
     SalesFigures total = SalesFigures.ZERO;
     final Map<ProductId, SalesFigures> byWine = new LinkedHashMap<>();
-    final Map<Split.NoWine, SalesFigures> withoutWine = new EnumMap<>(Split.NoWine.class);
+    final Map<AmountBreakdown.NoWine, SalesFigures> withoutWine =
+            new EnumMap<>(AmountBreakdown.NoWine.class);
     final Map<CustomerId, SalesFigures> byCustomer = new LinkedHashMap<>();
     final Map<SaleId, SalesFigures> bySale = new LinkedHashMap<>();
     SalesFigures outsideSales = SalesFigures.ZERO;
-    final Map<WayToPay, SalesFigures> byWay = new EnumMap<>(WayToPay.class);
+    final Map<PaymentMethod, SalesFigures> byMethod = new EnumMap<>(PaymentMethod.class);
     final SortedMap<LocalDate, SalesFigures> byDay = new TreeMap<>();
 
     /// The title of each wine in its latest booking.
@@ -51,7 +52,7 @@ final class SalesTally {
         var figures = SalesFigures.of(booking.kind(), lines);
         total = total.plus(figures);
         add(byCustomer, booking.customerId(), figures);
-        add(byWay, booking.way(), figures);
+        add(byMethod, booking.method(), figures);
         byDay.merge(LocalDate.ofInstant(booking.at(), zone), figures, SalesFigures::plus);
         if (booking.saleId() == null) {
             outsideSales = outsideSales.plus(figures);
@@ -61,11 +62,12 @@ final class SalesTally {
         for (var line : lines) {
             var ofLine = SalesFigures.of(booking.kind(), List.of(line));
             switch (line.subject()) {
-                case Split.Wine wine -> {
+                case AmountBreakdown.Wine wine -> {
                     add(byWine, wine.id(), ofLine);
                     titles.put(wine.id(), wine.title());
                 }
-                case Split.NoWine other -> withoutWine.merge(other, ofLine, SalesFigures::plus);
+                case AmountBreakdown.NoWine other ->
+                        withoutWine.merge(other, ofLine, SalesFigures::plus);
             }
         }
     }

@@ -2,8 +2,8 @@ package com.winemall.order.backoffice.statement;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.SaleId;
-import com.winemall.contracts.WayToPay;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.List;
@@ -24,7 +24,7 @@ public record Booking(
         CustomerId customerId,
         @Nullable SaleId saleId,
         @Nullable String reference,
-        WayToPay way,
+        PaymentMethod method,
         @Nullable String country,
         @Nullable BigDecimal vatPercent,
         List<Line> lines) {
@@ -66,16 +66,18 @@ public record Booking(
 
     /// @param vat may be a minor unit although the amount is 0, because the VAT of an order is
     ///   rounded as a whole, and another line's refund can move that rounding
-    public record Line(Split.Subject subject, int units, long amount, long vat) {
+    public record Line(AmountBreakdown.Subject subject, int units, long amount, long vat) {
 
         public long bottles() {
-            return subject instanceof Split.Wine wine ? (long) units * wine.packSize() : 0;
+            return subject instanceof AmountBreakdown.Wine wine
+                    ? (long) units * wine.packSize()
+                    : 0;
         }
 
         /// Returns by how much the amount is below the price of the units. That is the share of a
         /// coupon in a payment, and the amount itself in a refund without units.
         public long discount() {
-            return subject instanceof Split.Wine wine
+            return subject instanceof AmountBreakdown.Wine wine
                     ? Math.multiplyExact(wine.unitPrice(), units) - amount
                     : 0;
         }

@@ -1,30 +1,30 @@
 package com.winemall.order.backoffice.statement;
 
-import static com.winemall.order.backoffice.workbooks.Heading.AT;
-import static com.winemall.order.backoffice.workbooks.Heading.BOTTLES;
-import static com.winemall.order.backoffice.workbooks.Heading.BUYER;
-import static com.winemall.order.backoffice.workbooks.Heading.COUNTRY;
-import static com.winemall.order.backoffice.workbooks.Heading.CURRENCY;
-import static com.winemall.order.backoffice.workbooks.Heading.DISCOUNT;
-import static com.winemall.order.backoffice.workbooks.Heading.GROSS;
-import static com.winemall.order.backoffice.workbooks.Heading.KIND;
-import static com.winemall.order.backoffice.workbooks.Heading.MEANS;
-import static com.winemall.order.backoffice.workbooks.Heading.NET;
-import static com.winemall.order.backoffice.workbooks.Heading.ORDER_ID;
-import static com.winemall.order.backoffice.workbooks.Heading.ORDER_NUMBER;
-import static com.winemall.order.backoffice.workbooks.Heading.QUANTITY;
-import static com.winemall.order.backoffice.workbooks.Heading.RECORDED_BY;
-import static com.winemall.order.backoffice.workbooks.Heading.REFERENCE;
-import static com.winemall.order.backoffice.workbooks.Heading.SKU;
-import static com.winemall.order.backoffice.workbooks.Heading.UNIT_PRICE;
-import static com.winemall.order.backoffice.workbooks.Heading.VAT;
-import static com.winemall.order.backoffice.workbooks.Heading.VAT_RATE;
-import static com.winemall.order.backoffice.workbooks.Heading.WAY_TO_PAY;
-import static com.winemall.order.backoffice.workbooks.Heading.WINE;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.AT;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.BOTTLES;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.BUYER;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.COUNTRY;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.CURRENCY;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.DISCOUNT;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.GROSS;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.KIND;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.MEANS;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.NET;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.ORDER_ID;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.ORDER_NUMBER;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.PAYMENT_METHOD;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.QUANTITY;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.RECORDED_BY;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.REFERENCE;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.SKU;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.UNIT_PRICE;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.VAT;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.VAT_RATE;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.WINE;
 
+import com.winemall.order.backoffice.statement.AmountBreakdown.NoWine;
+import com.winemall.order.backoffice.statement.AmountBreakdown.Wine;
 import com.winemall.order.backoffice.statement.Booking.Kind;
-import com.winemall.order.backoffice.statement.Split.NoWine;
-import com.winemall.order.backoffice.statement.Split.Wine;
 import com.winemall.order.backoffice.workbooks.StaffWorkbook;
 import java.io.IOException;
 import java.util.EnumMap;
@@ -51,7 +51,7 @@ public record LedgerSheets(Ledger ledger, StaffWorkbook file) {
                         CURRENCY,
                         ORDER_ID,
                         REFERENCE,
-                        WAY_TO_PAY,
+                        PAYMENT_METHOD,
                         COUNTRY));
         for (var batch : ledger.batches()) {
             file.names().lookUpBuyers(batch.stream().map(Booking::customerId));
@@ -68,7 +68,7 @@ public record LedgerSheets(Ledger ledger, StaffWorkbook file) {
                         file.currency(),
                         it.orderId(),
                         it.reference(),
-                        file.words().of(it.way()),
+                        file.words().of(it.method()),
                         it.country());
                 sums.merge(it.kind(), new Sum(it.amount(), it.vat()), Sum::plus);
             }
@@ -166,7 +166,7 @@ public record LedgerSheets(Ledger ledger, StaffWorkbook file) {
                 booking.country());
     }
 
-    public String nameOf(Split.Subject subject) {
+    public String nameOf(AmountBreakdown.Subject subject) {
         return switch (subject) {
             case Wine wine -> file.words().of(wine.title());
             case NoWine.DELIVERY -> file.words().delivery();

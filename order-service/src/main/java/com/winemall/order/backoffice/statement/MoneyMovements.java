@@ -7,8 +7,8 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.SaleId;
-import com.winemall.contracts.WayToPay;
 import com.winemall.order.orders.core.Bill;
 import com.winemall.order.orders.core.LineItem;
 import com.winemall.order.orders.core.MoneyEntry;
@@ -61,7 +61,7 @@ public class MoneyMovements {
 
     private static final String IN_DAYS = "at >= :start and at < :end";
 
-    /// One statement reads an order with its reductions, so that they fit together. Each payment
+    /// One statement reads an order with its adjustments, so that they fit together. Each payment
     /// that was withdrawn is a further row.
     private static final String PAID_ORDERS =
             """
@@ -186,8 +186,8 @@ public class MoneyMovements {
                 Objects.requireNonNullElse(instantOrNull(row, "captured_at"), Instant.EPOCH),
                 row.getLong("paid"),
                 row.getString("reference"),
-                WayToPay.valueOf(row.getString("way")),
-                listOf(row.getString("reductions"), PaidOrder.Reduced[].class),
+                PaymentMethod.valueOf(row.getString("way")),
+                listOf(row.getString("reductions"), PaidOrder.Adjusted[].class),
                 listOf(row.getString("returned"), PaidOrder.Returned[].class));
     }
 
@@ -195,7 +195,7 @@ public class MoneyMovements {
         return json == null ? List.of() : List.of(JSON.readValue(json, type));
     }
 
-    /// Returns what staff have recorded for direct payments on these days, the oldest first.
+    /// Returns what staff have recorded for offline payments on these days, the oldest first.
     List<RecordedMoney> recordedByStaff(Days days) {
         return select(RECORDED, days).query((row, _) -> recorded(row)).list();
     }

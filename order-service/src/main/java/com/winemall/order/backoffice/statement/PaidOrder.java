@@ -2,8 +2,8 @@ package com.winemall.order.backoffice.statement;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.SaleId;
-import com.winemall.contracts.WayToPay;
 import com.winemall.order.backoffice.statement.Booking.Kind;
 import com.winemall.order.orders.core.Bill;
 import java.math.BigDecimal;
@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 
 /// An order with all that has happened to its money. Pure: no clock and no I/O.
 ///
-/// @param bill as it is now, after all reductions
+/// @param bill as it is now, after all adjustments
 /// @param keptForBox what an order that has ended still pays for the delivery of its box
 /// @param paid what the customer has paid, in minor units
-/// @param reductions since the payment, the oldest first
+/// @param adjustments since the payment, the oldest first
 /// @param returns the oldest first
 record PaidOrder(
         OrderId id,
@@ -33,8 +33,8 @@ record PaidOrder(
         Instant paidAt,
         long paid,
         @Nullable String reference,
-        WayToPay way,
-        List<Reduced> reductions,
+        PaymentMethod method,
+        List<Adjusted> adjustments,
         List<Returned> returns) {
 
     /// Returns the payment and each return, with the amounts that the statement has for them.
@@ -42,12 +42,12 @@ record PaidOrder(
         var paidBill = PaidBill.of(this);
         var kept = paidBill.payment();
         List<Booking> bookings =
-                new ArrayList<>(List.of(booking(paidAt, Kind.PAYMENT, Split.NONE, kept)));
-        List<Split> due = new ArrayList<>(paidBill.refunds());
-        List<Split> made = new ArrayList<>();
-        var corrected = Split.NONE;
+                new ArrayList<>(List.of(booking(paidAt, Kind.PAYMENT, AmountBreakdown.NONE, kept)));
+        List<AmountBreakdown> due = new ArrayList<>(paidBill.refunds());
+        List<AmountBreakdown> made = new ArrayList<>();
+        var corrected = AmountBreakdown.NONE;
         for (var money : returns) {
-            Split split;
+            AmountBreakdown split;
             if (money.kind() == Kind.CORRECTION) {
                 corrected = kept;
                 split = kept.withTotal(money.amount()).negated();
@@ -73,10 +73,11 @@ record PaidOrder(
 
     /// The last of an order's money takes all its units with it. Otherwise a refund is known by its
     /// amount, and a chargeback of a part lowers everything in proportion.
-    private static Split returned(Returned money, Split kept, List<Split> due) {
+    private static AmountBreakdown returned(
+            Returned money, AmountBreakdown kept, List<AmountBreakdown> due) {
         var refund =
                 money.kind() == Kind.CHARGEBACK
-                        ? Optional.<Split>empty()
+                        ? Optional.<AmountBreakdown>empty()
                         : take(due, money.amount());
         return money.amount() >= kept.total()
                 ? kept.withTotal(money.amount())
@@ -85,7 +86,8 @@ record PaidOrder(
 
     /// Returns what a correction took back, without the refunds that were set off since. These are
     /// the oldest ones that are due, and they are removed.
-    private static Split paidAgain(Split corrected, long amount, List<Split> due) {
+    private static AmountBreakdown paidAgain(
+            AmountBreakdown corrected, long amount, List<AmountBreakdown> due) {
         var rest = corrected;
         while (rest.total() > amount && !due.isEmpty()) {
             rest = rest.minus(due.removeFirst());
@@ -94,17 +96,17 @@ record PaidOrder(
     }
 
     /// Removes and returns the first split with this total.
-    private static Optional<Split> take(List<Split> splits, long total) {
+    private static Optional<AmountBreakdown> take(List<AmountBreakdown> splits, long total) {
         var found = splits.stream().filter(it -> it.total() == total).findFirst();
         found.ifPresent(splits::remove);
         return found;
     }
 
-    /// An order that has ended keeps its last bill. Its later reductions have no wines, because
+    /// An order that has ended keeps its last bill. Its later adjustments have no wines, because
     /// they only return what was kept for its box.
     Bill billAsPaid() {
-        return reductions.stream()
-                .map(Reduced::before)
+        return adjustments.stream()
+                .map(Adjusted::before)
                 .filter(it -> it.subtotal() > 0)
                 .findFirst()
                 .orElse(bill);
@@ -112,7 +114,7 @@ record PaidOrder(
 
     /// Returns the difference between two states of what the shop keeps. VAT is rounded only for
     /// the states, so the VAT of an order's bookings always adds up to that of its last state.
-    private Booking booking(Instant at, Kind kind, Split before, Split after) {
+    private Booking booking(Instant at, Kind kind, AmountBreakdown before, AmountBreakdown after) {
         var vatBefore = new IncludedVat(vatPercent);
         var vatAfter = new IncludedVat(vatPercent);
         var moved = after.minus(before);
@@ -121,26 +123,28 @@ record PaidOrder(
             var share = moved.shareOf(subject);
             long vat =
                     vatAfter.add(after.amountOf(subject)) - vatBefore.add(before.amountOf(subject));
-            if (vat != 0 || !share.equals(Split.Share.EMPTY)) {
+            if (vat != 0 || !share.equals(AmountBreakdown.Share.EMPTY)) {
                 changed.add(new Booking.Line(subject, share.units(), share.amount(), vat));
             }
         }
         return new Booking(
-                at, kind, id, customerId, saleId, reference, way, country, vatPercent, changed);
+                at, kind, id, customerId, saleId, reference, method, country, vatPercent, changed);
     }
 
     /// A line keeps its place when its units are refunded. So this list never changes, and neither
     /// does the rounding in a month that is over.
-    private List<Split.Subject> subjects() {
-        return Stream.<Split.Subject>concat(
-                        bill.lines().stream().filter(it -> it.title() != null).map(Split.Wine::of),
-                        Stream.of(Split.NoWine.values()))
+    private List<AmountBreakdown.Subject> subjects() {
+        return Stream.<AmountBreakdown.Subject>concat(
+                        bill.lines().stream()
+                                .filter(it -> it.title() != null)
+                                .map(AmountBreakdown.Wine::of),
+                        Stream.of(AmountBreakdown.NoWine.values()))
                 .distinct()
                 .toList();
     }
 
     /// The money of a `Reduction`, whose fields have the same names.
-    record Reduced(Bill before, Bill after, long amount) {}
+    record Adjusted(Bill before, Bill after, long amount) {}
 
     /// A row of `returned_money`.
     ///

@@ -5,7 +5,7 @@ import com.winemall.order.orders.core.MoneyEntry;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// Money of a direct payment that has passed the merchant's till or bank account. Unlike a
+/// Money of an offline payment that has passed the merchant's till or bank account. Unlike a
 /// [Booking], it need not be revenue: it may be a part of a total, or have come too late.
 ///
 /// @param means null for a refund, whose `note` says how it was paid

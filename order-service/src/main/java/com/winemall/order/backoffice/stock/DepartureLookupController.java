@@ -7,8 +7,8 @@ import static java.util.stream.Collectors.groupingBy;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.OrderTable;
 import com.winemall.order.orders.Orders;
-import com.winemall.order.orders.core.GoneUnits;
-import com.winemall.order.orders.core.Reduction;
+import com.winemall.order.orders.core.Adjustment;
+import com.winemall.order.orders.core.DepartedUnits;
 import com.winemall.starter.clients.api.DepartureLookupApi;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,12 +26,12 @@ class DepartureLookupController implements DepartureLookupApi {
     private static final Duration UNDER_WAY_MAX = Duration.ofDays(1);
 
     private final Orders orders;
-    private final OrderTable<Reduction> reductions;
+    private final OrderTable<Adjustment> adjustments;
     private final JdbcClient jdbc;
 
-    DepartureLookupController(Orders orders, OrderTable<Reduction> reductions, JdbcClient jdbc) {
+    DepartureLookupController(Orders orders, OrderTable<Adjustment> adjustments, JdbcClient jdbc) {
         this.orders = orders;
-        this.reductions = reductions;
+        this.adjustments = adjustments;
         this.jdbc = jdbc;
     }
 
@@ -39,11 +39,11 @@ class DepartureLookupController implements DepartureLookupApi {
     public List<Departure> departures(DepartureLookup body) {
         List<Departure> departures = new ArrayList<>(ofSales(body));
         var ids = changedOrders(body);
-        // The orders are read first, so that none has a reduction that is not seen.
+        // The orders are read first, so that none has an adjustment that is not seen.
         var changed = orders.findAll(ids);
-        var reduced = reductions.of(ids).stream().collect(groupingBy(Reduction::orderId));
+        var reduced = adjustments.of(ids).stream().collect(groupingBy(Adjustment::orderId));
         for (var order : changed) {
-            var gone = new GoneUnits(order, reduced.getOrDefault(order.id(), List.of()));
+            var gone = new DepartedUnits(order, reduced.getOrDefault(order.id(), List.of()));
             boolean hasLeft = order.status().hasLeft();
             gone.at(body.at())
                     .forEach((wine, units) ->

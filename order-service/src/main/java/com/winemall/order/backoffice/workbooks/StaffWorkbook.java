@@ -13,10 +13,10 @@ public final class StaffWorkbook {
 
     private final XlsxWriter file;
     private final ShopSettings shop;
-    private final Words words;
-    private final Names names;
+    private final WorkbookTexts words;
+    private final LookupCache names;
 
-    StaffWorkbook(XlsxWriter file, ShopSettings shop, Words words, Names names) {
+    StaffWorkbook(XlsxWriter file, ShopSettings shop, WorkbookTexts words, LookupCache names) {
         this.file = file;
         this.shop = shop;
         this.words = words;
@@ -24,7 +24,7 @@ public final class StaffWorkbook {
     }
 
     /// Begins a sheet whose name has this key in `messages/workbooks.properties`.
-    public void sheet(String key, List<Heading> headings) throws IOException {
+    public void sheet(String key, List<ColumnHeading> headings) throws IOException {
         file.sheet(words.of(key), headings.stream().map(it -> it.column(words)).toList());
     }
 
@@ -51,11 +51,11 @@ public final class StaffWorkbook {
         return shop;
     }
 
-    public Words words() {
+    public WorkbookTexts words() {
         return words;
     }
 
-    public Names names() {
+    public LookupCache names() {
         return names;
     }
 }

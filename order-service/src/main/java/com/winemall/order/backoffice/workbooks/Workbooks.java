@@ -36,12 +36,15 @@ public class Workbooks {
                 file ->
                         contents.writeTo(
                                 new StaffWorkbook(
-                                        file, shop, Words.of(request), names(caller, request))));
+                                        file,
+                                        shop,
+                                        WorkbookTexts.of(request),
+                                        names(caller, request))));
     }
 
     /// Returns the lookups of one request, which use the caller's own token.
-    public Names names(Caller caller, HttpServletRequest request) {
-        return new Names(
+    public LookupCache names(Caller caller, HttpServletRequest request) {
+        return new LookupCache(
                 members,
                 skus,
                 request.getHeader(HttpHeaders.AUTHORIZATION),

@@ -5,11 +5,11 @@ import com.winemall.order.orders.OrderTable;
 import com.winemall.order.orders.Orders;
 import com.winemall.order.orders.Payments;
 import com.winemall.order.orders.Refunds;
+import com.winemall.order.orders.adjustment.RefundView;
+import com.winemall.order.orders.core.Adjustment;
 import com.winemall.order.orders.core.Payment;
 import com.winemall.order.orders.core.PaymentStatus;
-import com.winemall.order.orders.core.Reduction;
 import com.winemall.order.orders.core.Refund;
-import com.winemall.order.orders.reduction.RefundView;
 import com.winemall.order.orders.web.OrderView;
 import com.winemall.starter.database.dataloss.DataLosses;
 import com.winemall.starter.web.Caller;
@@ -41,7 +41,7 @@ class ChangedOrderController {
     private final Orders orders;
     private final Payments payments;
     private final Refunds refunds;
-    private final OrderTable<Reduction> reductions;
+    private final OrderTable<Adjustment> adjustments;
     private final DataLosses dataLosses;
 
     ChangedOrderController(
@@ -49,13 +49,13 @@ class ChangedOrderController {
             Orders orders,
             Payments payments,
             Refunds refunds,
-            OrderTable<Reduction> reductions,
+            OrderTable<Adjustment> adjustments,
             DataLosses dataLosses) {
         this.numbers = numbers;
         this.orders = orders;
         this.payments = payments;
         this.refunds = refunds;
-        this.reductions = reductions;
+        this.adjustments = adjustments;
         this.dataLosses = dataLosses;
     }
 
@@ -107,7 +107,7 @@ class ChangedOrderController {
         Map<OrderId, Payment> paid = reader.maySeeBuyersAndPayments() ? payments.of(ids) : Map.of();
         var refunded = refunds.of(ids).stream().collect(Collectors.groupingBy(Refund::orderId));
         var reduced =
-                reductions.of(ids).stream()
+                adjustments.of(ids).stream()
                         .collect(Collectors.toMap(it -> it.id().value(), it -> it));
         Function<Refund, RefundView> view = it -> RefundView.of(it, reduced.get(it.id()), reader);
         return orders.findAll(ids).stream()

@@ -26,7 +26,7 @@ record BillingRules(Order order, OrderBatch batch) {
 
     /// Is called before the order ends. It keeps its bill, and its last refund returns all its
     /// money. Only its customer's wish can leave a part for the delivery of the rest of its box.
-    void orderEnds(boolean isCustomersWish) {
+    void orderEnds(boolean isCustomersChoice) {
         if (!order.status().isPaid()) {
             return;
         }
@@ -35,7 +35,7 @@ record BillingRules(Order order, OrderBatch batch) {
         var units = order.linesLeft().stream().map(LineItem::toOrderLine).toList();
         var after =
                 before.after(
-                        isCustomersWish
+                        isCustomersChoice
                                 ? member.without(units, units)
                                 : member.without(units, List.of()).with(member.bill().emptied()));
         order.setBasis(after.member(order.id()).basis());
@@ -55,9 +55,9 @@ record BillingRules(Order order, OrderBatch batch) {
     private void settle(Box before, Box after) {
         if (!after.member(order.id()).equals(before.member(order.id()))) {
             store(after.member(order.id()));
-            var difference = new Difference(order.id(), before, after, 0, 0);
+            var difference = new BillChange(order.id(), before, after, 0, 0);
             if (difference.refund() > 0) {
-                batch.reductions.put(refund(difference, List.of(), null, null));
+                batch.adjustments.put(refund(difference, List.of(), null, null));
             }
         }
     }
@@ -71,13 +71,13 @@ record BillingRules(Order order, OrderBatch batch) {
         }
     }
 
-    /// Requests the refund of a difference, and returns its reduction for the caller to store.
-    Reduction refund(
-            Difference difference,
+    /// Requests the refund of a difference, and returns its adjustment for the caller to store.
+    Adjustment refund(
+            BillChange difference,
             List<LineItem> removed,
             @Nullable String reason,
             @Nullable String message) {
-        var id = new ReductionId(batch.ids.get());
+        var id = new AdjustmentId(batch.ids.get());
         long amount = difference.refund();
         if (amount > 0) {
             var payment = Objects.requireNonNull(batch.payments.find(order));
@@ -89,7 +89,7 @@ record BillingRules(Order order, OrderBatch batch) {
             batch.payments.put(payment.partlyRefunded(amount, batch.now));
             new RefundRules(order, batch).request(id.value(), amount);
         }
-        return new Reduction(
+        return new Adjustment(
                 id,
                 order.id(),
                 order.version(),

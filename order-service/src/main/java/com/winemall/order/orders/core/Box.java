@@ -2,7 +2,7 @@ package com.winemall.order.orders.core;
 
 import com.winemall.contracts.DeliveryRate;
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.core.ReduceOrder.AmountFor;
+import com.winemall.order.orders.core.AdjustOrder.AmountFor;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -31,7 +31,7 @@ record Box(OrderId first, DeliveryRate rate, List<BoxMember> members) {
                         .toList());
     }
 
-    /// Returns the box with the bills that follow from the [Basis] of its orders.
+    /// Returns the box with the bills that follow from the [BillingBasis] of its orders.
     Box owed() {
         return owed(delivery());
     }
@@ -93,7 +93,7 @@ record Box(OrderId first, DeliveryRate rate, List<BoxMember> members) {
                 paid().sorted(Comparator.comparing(it -> it.id().value()))
                         .map(BoxMember::alternatives);
         long cheapest =
-                Selection.combinations(choices).stream()
+                UnitTotals.combinations(choices).stream()
                         .mapToLong(it -> it.price() + tariff(it))
                         .min()
                         .orElseThrow();
@@ -117,7 +117,7 @@ record Box(OrderId first, DeliveryRate rate, List<BoxMember> members) {
         return shares;
     }
 
-    private long tariff(Selection units) {
+    private long tariff(UnitTotals units) {
         return member(first).basis().sent() ? units.deliveryAt(rate) : 0;
     }
 
@@ -154,8 +154,8 @@ record Box(OrderId first, DeliveryRate rate, List<BoxMember> members) {
         return members.stream().filter(it -> it.id().equals(id)).findAny().orElseThrow();
     }
 
-    private Selection kept() {
-        return paid().map(BoxMember::kept).reduce(Selection.NONE, Selection::plus);
+    private UnitTotals kept() {
+        return paid().map(BoxMember::kept).reduce(UnitTotals.NONE, UnitTotals::plus);
     }
 
     private Stream<BoxMember> paid() {

@@ -10,9 +10,9 @@ import java.util.stream.IntStream;
 /// @param bill the last one that was computed. A paid order cannot owe more than its total
 /// @param price of the wines before the goodwill for the whole order. It may take a search, and is
 ///   therefore computed once for a basis
-record BoxMember(OrderId id, Stage stage, Basis basis, Bill bill, long price) {
+record BoxMember(OrderId id, Stage stage, BillingBasis basis, Bill bill, long price) {
 
-    BoxMember(OrderId id, Stage stage, Basis basis, Bill bill) {
+    BoxMember(OrderId id, Stage stage, BillingBasis basis, Bill bill) {
         this(id, stage, basis, bill, new BoxMember(id, stage, basis, bill, 0).lowestPrice());
     }
 
@@ -31,7 +31,7 @@ record BoxMember(OrderId id, Stage stage, Basis basis, Bill bill, long price) {
                 order.id(), status.isPaid() ? Stage.PAID : unpaid, basis, order.bill());
     }
 
-    BoxMember with(Basis next) {
+    BoxMember with(BillingBasis next) {
         return next.equals(basis) ? this : new BoxMember(id, stage, next, bill);
     }
 
@@ -48,29 +48,29 @@ record BoxMember(OrderId id, Stage stage, Basis basis, Bill bill, long price) {
         return stage == Stage.PAID;
     }
 
-    Selection kept() {
+    UnitTotals kept() {
         return bill.lines().stream()
                 .map(this::keptOf)
-                .reduce(Selection.NONE, Selection::plus)
+                .reduce(UnitTotals.NONE, UnitTotals::plus)
                 .withCouponFrom(basis.couponMinimum());
     }
 
-    private Selection keptOf(LineItem item) {
+    private UnitTotals keptOf(LineItem item) {
         var facts = basis.lineOf(item.productId());
-        return Selection.of(item, facts, facts.kept());
+        return UnitTotals.of(item, facts, facts.kept());
     }
 
     /// Returns what the customer would have after giving up fewer of the paid units.
-    List<Selection> alternatives() {
-        return Selection.combinations(bill.lines().stream().map(this::alternativesOf)).stream()
+    List<UnitTotals> alternatives() {
+        return UnitTotals.combinations(bill.lines().stream().map(this::alternativesOf)).stream()
                 .map(it -> it.withCouponFrom(basis.couponMinimum()))
                 .toList();
     }
 
-    private List<Selection> alternativesOf(LineItem item) {
+    private List<UnitTotals> alternativesOf(LineItem item) {
         var facts = basis.lineOf(item.productId());
         return IntStream.rangeClosed(0, facts.givenUp())
-                .mapToObj(units -> Selection.of(item, facts, facts.kept() + units))
+                .mapToObj(units -> UnitTotals.of(item, facts, facts.kept() + units))
                 .toList();
     }
 
@@ -79,7 +79,7 @@ record BoxMember(OrderId id, Stage stage, Basis basis, Bill bill, long price) {
         var kept = kept();
         return kept.counted() >= basis.couponMinimum() || kept.price() == 0
                 ? kept.price()
-                : alternatives().stream().mapToLong(Selection::price).min().orElseThrow();
+                : alternatives().stream().mapToLong(UnitTotals::price).min().orElseThrow();
     }
 
     boolean hasCouponLapsed() {

@@ -27,6 +27,6 @@ public record Conditions(
     @Nullable PurchaseVat vatIn(long total) {
         return vatPercent == null
                 ? null
-                : new PurchaseVat(vatPercent, Owed.vatIn(total, vatPercent));
+                : new PurchaseVat(vatPercent, AmountOwed.vatIn(total, vatPercent));
     }
 }

@@ -40,7 +40,7 @@ record CorrectionRules(Order order, OrderBatch batch) {
             return false;
         }
         var payment = batch.payments.find(order);
-        return payment != null && payment.isDirect() && payment.capturedAt() != null;
+        return payment != null && payment.isOffline() && payment.capturedAt() != null;
     }
 
     /// Each of these obstacles lasts, so an order whose sale was corrected is never reopened.
@@ -63,7 +63,7 @@ record CorrectionRules(Order order, OrderBatch batch) {
                         paidAt,
                         batch.now,
                         payment.amount(),
-                        payment.way(),
+                        payment.method(),
                         order.bill(),
                         address == null ? null : address.country()));
         batch.payments.put(payment.withdrawn(batch.now));
@@ -72,13 +72,13 @@ record CorrectionRules(Order order, OrderBatch batch) {
         if (order.status() == OrderStatus.READY) {
             new FulfilmentRules(order, batch).withdrawReadiness();
         }
-        var account = Objects.requireNonNull(order.directPayment());
+        var account = Objects.requireNonNull(order.offlinePayment());
         var extensions = new ExtensionRules(order, batch);
         var promised = Collections.max(List.of(extensions.latestDeadline(), account.keptUntil()));
 
         var left = Collections.max(List.of(Duration.between(paidAt, promised), TIME_TO_PAY_MIN));
-        var deadline = new DirectPaymentRules(order, batch).startTimeToPay(left);
-        order.setDirectPayment(
+        var deadline = new OfflinePaymentRules(order, batch).startTimeToPay(left);
+        order.setOfflinePayment(
                 account.withUsed(0)
                         .withCounter(counter)
                         .askedUntil(Objects.requireNonNull(order.paymentDueAt())));

@@ -35,7 +35,7 @@ public record DeadlineRules(Order order, OrderBatch batch) {
     boolean followMail() {
         if (order.origin() != OrderOrigin.BALLOT
                 || order.status() != OrderStatus.NOTPAYED
-                || order.directPayment() != null) {
+                || order.offlinePayment() != null) {
             return false;
         }
         var window =

@@ -24,7 +24,7 @@ public record ExtensionRules(Order order, OrderBatch batch) {
     public Outcome request() {
         if (order.status() != OrderStatus.NOTPAYED
                 || order.isOverdue(batch.now)
-                || order.directPayment() != null) {
+                || order.offlinePayment() != null) {
             return new Outcome.WrongStatus(order);
         }
         if (order.saleId() != null) {
@@ -102,13 +102,13 @@ public record ExtensionRules(Order order, OrderBatch batch) {
         switch (reply) {
             case HoldExtended(_, _, var heldUntil) -> {
                 batch.extensions.put(request.grant());
-                boolean isForDirectPayment = order.awaitsLongerHold();
+                boolean isForOfflinePayment = order.awaitsLongerHold();
                 order.extend(request.paymentDueAt());
                 batch.publish(
                         new PaymentExtended(
                                 order.id(), order.version(), request.paymentDueAt(), heldUntil));
-                if (isForDirectPayment && !order.awaitsLongerHold()) {
-                    new DirectPaymentRules(order, batch).announce();
+                if (isForOfflinePayment && !order.awaitsLongerHold()) {
+                    new OfflinePaymentRules(order, batch).announce();
                 }
             }
             case HoldNotExtended _ -> {

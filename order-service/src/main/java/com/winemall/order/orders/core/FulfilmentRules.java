@@ -50,7 +50,7 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
         order.handover().choose(wanted, deliveryCost);
         order.setBasis(order.basis().withSent(settings().chargesDelivery(wanted)));
         if (changesStore) {
-            new DirectPaymentRules(order, batch).storeChanged();
+            new OfflinePaymentRules(order, batch).storeChanged();
         }
         return new Outcome.Done(order);
     }
@@ -354,7 +354,7 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
         var receivedAt = Objects.requireNonNull(order.handover().receivedAt());
         order.handover().withdrawDelivery();
         // The parcel may still be in the shop, with units that were refunded since.
-        if (batch.reductions.of(order).stream()
+        if (batch.adjustments.of(order).stream()
                 .anyMatch(
                         it -> !it.removed().isEmpty() && !it.requestedAt().isBefore(receivedAt))) {
             order.handover().markContentsChanged();
@@ -363,11 +363,11 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
                 new DeliveryWithdrawn(order.id(), order.version(), order.customerId(), batch.now));
     }
 
-    /// Puts an order on hold for review that is paid and in the shop, or awaits a direct payment.
+    /// Puts an order on hold for review that is paid and in the shop, or awaits an offline payment.
     /// If the order is already on hold for another reason, that reason takes precedence.
     public Outcome holdForReview() {
         if (order.storedHold() == null
-                && (order.status().isInShop() || order.awaitsDirectPayment())) {
+                && (order.status().isInShop() || order.awaitsOfflinePayment())) {
             deadlines().setHold(FulfilmentHold.REVIEW);
         }
         return new Outcome.Done(order);
@@ -481,7 +481,7 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
         record ReplacementNotPaidFor() implements Outcome {}
 
         /// The customer has never chosen to pay at pick-up or by transfer.
-        record NoDirectPayment() implements Outcome {}
+        record NoOfflinePayment() implements Outcome {}
 
         /// @param expected what is missing, or the most that can be given back, in minor units
         record AmountDiffers(Order order, long expected) implements Outcome {}

@@ -110,8 +110,8 @@ public final class Handover {
     }
 
     private void setCounter(@Nullable Pickup next) {
-        if (state.directPayment != null) {
-            revision.edit(Change.INTERNAL).directPayment = state.directPayment.withCounter(next);
+        if (state.offlinePayment != null) {
+            revision.edit(Change.INTERNAL).offlinePayment = state.offlinePayment.withCounter(next);
         }
     }
 
@@ -121,7 +121,7 @@ public final class Handover {
         if (state.status == OrderStatus.READY) {
             return state.pickup;
         }
-        var counter = state.directPayment == null ? null : state.directPayment.counter();
+        var counter = state.offlinePayment == null ? null : state.offlinePayment.counter();
         return counter == null || state.status.isEnded() || state.status.isUndecided()
                 ? null
                 : counter.in(Objects.requireNonNull(storeId()))

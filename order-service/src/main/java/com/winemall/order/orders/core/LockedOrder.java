@@ -22,8 +22,8 @@ public record LockedOrder(Order order, OrderBatch batch) {
         return new PaymentRules(order, batch);
     }
 
-    public DirectPaymentRules directPayment() {
-        return new DirectPaymentRules(order, batch);
+    public OfflinePaymentRules offlinePayment() {
+        return new OfflinePaymentRules(order, batch);
     }
 
     public PaymentRequestRules paymentRequest() {
@@ -42,8 +42,8 @@ public record LockedOrder(Order order, OrderBatch batch) {
         return new BoxRules(order, batch);
     }
 
-    public ReductionRules reductions() {
-        return new ReductionRules(order, batch);
+    public AdjustmentRules adjustments() {
+        return new AdjustmentRules(order, batch);
     }
 
     public WithdrawalRules withdrawals() {
@@ -66,8 +66,8 @@ public record LockedOrder(Order order, OrderBatch batch) {
         return new RefundRules(order, batch);
     }
 
-    public RestatementRules restatements() {
-        return new RestatementRules(order, batch);
+    public RepublishRules republishing() {
+        return new RepublishRules(order, batch);
     }
 
     public DisputeRules disputes() {
@@ -98,8 +98,8 @@ public record LockedOrder(Order order, OrderBatch batch) {
             }
             case OrderStockCommitted committed when isNew -> stockCommitted(committed);
             case OrderCanceled canceled when isNew -> canceled(canceled);
-            // A reduction does not change the saga's version.
-            case OrderStockReduced reduced -> reductions().stockSettled(reduced.orderVersion());
+            // An adjustment does not change the saga's version.
+            case OrderStockReduced reduced -> adjustments().stockSettled(reduced.orderVersion());
             case OrderAwaitingStock _,
                     OrderCompleted _,
                     OrderStockCommitted _,
@@ -119,7 +119,7 @@ public record LockedOrder(Order order, OrderBatch batch) {
         order.outcomeApplied(completed.version());
         var bill = order.bill().priced(completed);
         order.setBasis(
-                Basis.of(
+                BillingBasis.of(
                         Objects.requireNonNullElse(completed.couponMinimum(), 0L),
                         isSentForFree(bill)));
         order.price(bill);
@@ -130,7 +130,7 @@ public record LockedOrder(Order order, OrderBatch batch) {
             if (order.total() == 0) {
                 payment().startFree();
             } else if (order.reinstates() != null) {
-                directPayment().reinstated();
+                offlinePayment().reinstated();
             }
         }
     }
@@ -172,7 +172,7 @@ public record LockedOrder(Order order, OrderBatch batch) {
             new BillingRules(order, batch)
                     .orderEnds(canceled.reason() == CancelReason.CUSTOMER_REQUEST);
             order.end(canceled.reason(), null);
-            order.keepWordsOf(
+            order.keepNotesOf(
                     new Order.Cancellation(canceled.reason(), canceled.note(), canceled.message()));
             payment().giveBack(null);
             box().ended();
@@ -194,7 +194,7 @@ public record LockedOrder(Order order, OrderBatch batch) {
                     end(new Order.Cancellation(CancelReason.SOLD_AT_COUNTER, null));
                     return;
                 }
-                if (order.directPayment() != null && directPayment().handleDue()) {
+                if (order.offlinePayment() != null && offlinePayment().handleDue()) {
                     return;
                 }
                 if (!order.isOverdue(batch.now)) {
@@ -241,25 +241,25 @@ public record LockedOrder(Order order, OrderBatch batch) {
 
     /// Cancels an order that was not shipped. If the saga is still deciding about the order, this
     /// asks the saga to cancel it.
-    public Cancelled cancel(Order.Cancellation wanted) {
+    public CancellationOutcome cancel(Order.Cancellation wanted) {
         if (order.needsStaffFor(wanted)) {
-            return new Cancelled.NotPossible(order, PACKED);
+            return new CancellationOutcome.NotPossible(order, PACKED);
         }
         if (box().prevents(wanted)) {
-            return new Cancelled.NotPossible(order, BoxRules.HAS_ADDED_ORDERS);
+            return new CancellationOutcome.NotPossible(order, BoxRules.HAS_ADDED_ORDERS);
         }
         if (order.status().isCancellableAtOnce()) {
             end(wanted);
-            return new Cancelled.Done(order);
+            return new CancellationOutcome.Done(order);
         }
         if (order.status().isUndecided() && order.cancellation() == null) {
             order.requestCancellation(wanted, batch.askAgainAt());
             batch.publish(OrderEvents.cancelRequested(order, wanted));
-            return new Cancelled.Done(order);
+            return new CancellationOutcome.Done(order);
         }
         return order.status().isUndecided() || order.status() == OrderStatus.CANCELLED
-                ? new Cancelled.Already(order)
-                : new Cancelled.NotPossible(order, "The order is " + order.status());
+                ? new CancellationOutcome.Already(order)
+                : new CancellationOutcome.NotPossible(order, "The order is " + order.status());
     }
 
     /// Takes wines that the merchant has called off out of the order, and cancels it if nothing
@@ -276,8 +276,8 @@ public record LockedOrder(Order order, OrderBatch batch) {
             cancel(why);
             return;
         }
-        var outcome = reductions().cancel(lines, why);
-        if (outcome instanceof ReduceOrder.Outcome.NotPossible
+        var outcome = adjustments().cancel(lines, why);
+        if (outcome instanceof AdjustOrder.Outcome.NotPossible
                 && order.status() == OrderStatus.NOTPAYED) {
             cancel(why);
         }
@@ -307,11 +307,11 @@ public record LockedOrder(Order order, OrderBatch batch) {
     }
 
     /// Deletes the address and all notes in the order of a deleted account, also those of its
-    /// reductions and refunds.
+    /// adjustments and refunds.
     public void erasePersonalData() {
         order.erasePersonalData();
-        reductions().eraseWords();
-        refunds().eraseWords();
+        adjustments().eraseNotes();
+        refunds().eraseNotes();
     }
 
     /// Ends the order, and starts to return its money at once. The saga then releases the stock and
@@ -320,10 +320,10 @@ public record LockedOrder(Order order, OrderBatch batch) {
         end(why, why.reason() == CancelReason.CUSTOMER_REQUEST);
     }
 
-    void end(Order.Cancellation why, boolean isCustomersWish) {
-        new BillingRules(order, batch).orderEnds(isCustomersWish);
+    void end(Order.Cancellation why, boolean isCustomersChoice) {
+        new BillingRules(order, batch).orderEnds(isCustomersChoice);
         order.end(why.reason(), batch.askAgainAt());
-        order.keepWordsOf(why);
+        order.keepNotesOf(why);
         payment().giveBack(null);
         box().ended();
         withdrawals().orderEnded();

@@ -7,8 +7,8 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.DeliveryRate;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
+import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.SaleId;
-import com.winemall.contracts.WayToPay;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.order.orders.core.OrderRevision.Change;
 import java.time.Duration;
@@ -136,7 +136,8 @@ public final class Order {
                         times);
         order.state.fulfilment = lapsed.fulfilment();
         order.state.conditions = lapsed.conditions();
-        order.state.directPayment = Objects.requireNonNull(lapsed.directPayment()).askedUntil(now);
+        order.state.offlinePayment =
+                Objects.requireNonNull(lapsed.offlinePayment()).askedUntil(now);
         order.state.reinstates = lapsed.id();
         return order;
     }
@@ -218,7 +219,7 @@ public final class Order {
     }
 
     /// Keeps the note and the message that staff wrote when they cancelled the order.
-    void keepWordsOf(Cancellation why) {
+    void keepNotesOf(Cancellation why) {
         if (why.reason() == CancelReason.OPERATOR
                 && (why.note() != null || why.message() != null)) {
             revision.edit().cancellation = why;
@@ -319,8 +320,8 @@ public final class Order {
         wakeIfDecided();
     }
 
-    void setDirectPayment(DirectPayment next) {
-        revision.edit().directPayment = next;
+    void setOfflinePayment(OfflinePayment next) {
+        revision.edit().offlinePayment = next;
         wakeIfDecided();
     }
 
@@ -332,7 +333,7 @@ public final class Order {
         }
     }
 
-    void setBasis(Basis next) {
+    void setBasis(BillingBasis next) {
         revision.edit().basis = next;
     }
 
@@ -584,30 +585,31 @@ public final class Order {
         return state.fulfilment;
     }
 
-    public @Nullable DirectPayment directPayment() {
-        return state.directPayment;
+    public @Nullable OfflinePayment offlinePayment() {
+        return state.offlinePayment;
     }
 
-    public boolean awaitsDirectPayment() {
-        return state.directPayment != null && awaitsPayment();
+    public boolean awaitsOfflinePayment() {
+        return state.offlinePayment != null && awaitsPayment();
     }
 
     boolean paysAtPickup() {
-        return state.directPayment != null && state.directPayment.way() == WayToPay.AT_PICKUP;
+        return state.offlinePayment != null
+                && state.offlinePayment.method() == PaymentMethod.AT_PICKUP;
     }
 
-    /// Returns whether product-service has yet to confirm the deadline of a direct payment.
+    /// Returns whether product-service has yet to confirm the deadline of an offline payment.
     public boolean awaitsLongerHold() {
-        return state.directPayment != null
+        return state.offlinePayment != null
                 && awaitsPayment()
-                && state.directPayment
+                && state.offlinePayment
                         .keptUntil()
                         .isAfter(Objects.requireNonNull(state.paymentDueAt));
     }
 
     /// Returns whether the order is NOTPAYED although staff have recorded enough money.
     boolean isCovered() {
-        return state.directPayment != null
+        return state.offlinePayment != null
                 && state.status == OrderStatus.NOTPAYED
                 && amountToCover() == 0;
     }
@@ -618,24 +620,24 @@ public final class Order {
     }
 
     long amountToCover() {
-        return Math.max(0, total() - Objects.requireNonNull(state.directPayment).received());
+        return Math.max(0, total() - Objects.requireNonNull(state.offlinePayment).received());
     }
 
     /// Returns the recorded money beyond the order's payment, in minor units. It is negative if an
     /// entry that has paid the order was withdrawn, and 0 while the money may still become its
     /// payment.
     public long moneyBalance() {
-        var direct = state.directPayment;
-        return direct == null
+        var offline = state.offlinePayment;
+        return offline == null
                         || state.status.isUndecided()
-                        || (awaitsPayment() && direct.used() == 0)
+                        || (awaitsPayment() && offline.used() == 0)
                 ? 0
-                : direct.received() - direct.used();
+                : offline.received() - offline.used();
     }
 
     /// Returns what the customer still has to pay at pick-up or by transfer, in minor units.
     public long moneyMissing() {
-        return state.directPayment != null && state.status == OrderStatus.NOTPAYED
+        return state.offlinePayment != null && state.status == OrderStatus.NOTPAYED
                 ? amountToCover()
                 : Math.max(0, -moneyBalance());
     }
@@ -670,7 +672,7 @@ public final class Order {
         return state.inDoubt;
     }
 
-    public Basis basis() {
+    public BillingBasis basis() {
         return state.basis;
     }
 

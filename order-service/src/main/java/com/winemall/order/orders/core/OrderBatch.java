@@ -25,12 +25,12 @@ public final class OrderBatch {
     final Instant now;
     final OrderSettings settings;
     final Supplier<UUID> ids;
-    final Rows<Payment> payments;
-    final Rows<PaymentExtension> extensions;
-    final Rows<Reduction> reductions;
-    final Rows<Refund> refunds;
-    final Rows<OrderDispute> disputes;
-    final Rows<Withdrawal> withdrawals;
+    final BatchRows<Payment> payments;
+    final BatchRows<PaymentExtension> extensions;
+    final BatchRows<Adjustment> adjustments;
+    final BatchRows<Refund> refunds;
+    final BatchRows<OrderDispute> disputes;
+    final BatchRows<Withdrawal> withdrawals;
 
     // These two read orders that are not locked, and that no rule may change.
     final Source<Order> replacements;
@@ -59,7 +59,7 @@ public final class OrderBatch {
     private @Nullable Boolean isShippingStopped;
 
     /// @param now the time of all changes, read after the orders were locked
-    /// @param ids for new reductions, withdrawals and replacements
+    /// @param ids for new adjustments, withdrawals and replacements
     /// @param locked by the caller
     public OrderBatch(
             Instant now,
@@ -73,17 +73,19 @@ public final class OrderBatch {
         this.boxes = sources.boxes;
         locked.forEach(this::add);
         var all = orders.keySet();
-        payments = new Rows<>(all, sources.payments, Payment::orderId, Payment::orderId);
+        payments = new BatchRows<>(all, sources.payments, Payment::orderId, Payment::orderId);
         extensions =
-                new Rows<>(
+                new BatchRows<>(
                         all,
                         sources.extensions,
                         PaymentExtension::orderId,
                         PaymentExtension::orderId);
-        reductions = new Rows<>(all, sources.reductions, Reduction::orderId, Reduction::id);
-        refunds = new Rows<>(all, sources.refunds, Refund::orderId, Refund::id);
-        disputes = new Rows<>(all, sources.disputes, OrderDispute::orderId, OrderDispute::key);
-        withdrawals = new Rows<>(all, sources.withdrawals, Withdrawal::orderId, Withdrawal::id);
+        adjustments =
+                new BatchRows<>(all, sources.adjustments, Adjustment::orderId, Adjustment::id);
+        refunds = new BatchRows<>(all, sources.refunds, Refund::orderId, Refund::id);
+        disputes = new BatchRows<>(all, sources.disputes, OrderDispute::orderId, OrderDispute::key);
+        withdrawals =
+                new BatchRows<>(all, sources.withdrawals, Withdrawal::orderId, Withdrawal::id);
         replacements = sources.replacements;
         otherOrders = sources.orders;
         closedDays = sources.closedDays;
@@ -192,8 +194,8 @@ public final class OrderBatch {
         return extensions.changed();
     }
 
-    public List<Reduction> changedReductions() {
-        return reductions.changed();
+    public List<Adjustment> changedAdjustments() {
+        return adjustments.changed();
     }
 
     public List<Refund> changedRefunds() {
@@ -291,7 +293,7 @@ public final class OrderBatch {
     public record Sources(
             Source<Payment> payments,
             Source<PaymentExtension> extensions,
-            Source<Reduction> reductions,
+            Source<Adjustment> adjustments,
             Source<Refund> refunds,
             Source<OrderDispute> disputes,
             Source<Withdrawal> withdrawals,

@@ -136,8 +136,8 @@ final class OrderEvents {
                 order.isReopened() ? Boolean.TRUE : null);
     }
 
-    /// @param order may be newer than the reduction
-    static OrderEvent reduced(Order order, Reduction reduction) {
+    /// @param order may be newer than the adjustment
+    static OrderEvent reduced(Order order, Adjustment adjustment) {
         var left =
                 order.lines().stream()
                         .map(it ->
@@ -149,22 +149,22 @@ final class OrderEvents {
                         .toList();
         return new OrderReduced(
                 order.id(),
-                reduction.orderVersion(),
+                adjustment.orderVersion(),
                 order.customerId(),
-                priced(reduction.removed()),
+                priced(adjustment.removed()),
                 left,
                 order.total(),
                 order.updatedAt(),
-                ifPositive(reduction.repriced()),
+                ifPositive(adjustment.repriced()),
                 order.basis().couponLapsed());
     }
 
-    /// @param reduction that the refund is for; null for the refund of an order that has ended
+    /// @param adjustment that the refund is for; null for the refund of an order that has ended
     static OrderEvent refunded(
             Order order,
             long version,
             Refund refund,
-            @Nullable Reduction reduction,
+            @Nullable Adjustment adjustment,
             boolean inFull) {
         boolean isEnded = order.status().isEnded();
         var ofOrder = isEnded ? order.linesLeft() : List.<LineItem>of();
@@ -175,21 +175,21 @@ final class OrderEvents {
                 refund.amount(),
                 refund.since(),
                 refund.settlement(),
-                reduction == null ? null : reduction.message(),
+                adjustment == null ? null : adjustment.message(),
                 inFull,
-                priced(reduction == null ? ofOrder : reduction.removed()),
+                priced(adjustment == null ? ofOrder : adjustment.removed()),
                 isEnded ? List.of() : priced(order.linesLeft()),
                 ifPositive(
-                        reduction == null
+                        adjustment == null
                                 ? order.keptForBox() - order.bill().deliveryCost()
-                                : reduction.repriced()),
-                reduction == null ? null : ifPositive(reduction.retained()),
+                                : adjustment.repriced()),
+                adjustment == null ? null : ifPositive(adjustment.retained()),
                 ifPositive(
-                        reduction == null
+                        adjustment == null
                                 ? Math.min(
                                         refund.amount(),
                                         order.bill().deliveryCost() - order.keptForBox())
-                                : reduction.delivery()),
+                                : adjustment.delivery()),
                 order.basis().hasRefundedUnits() ? priced(order.linesBought()) : null);
     }
 

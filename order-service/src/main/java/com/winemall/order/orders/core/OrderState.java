@@ -33,7 +33,7 @@ public final class OrderState {
     public @Nullable Instant toldAt;
 
     /// This is null unless the customer has chosen to pay at pick-up or by transfer.
-    public @Nullable DirectPayment directPayment;
+    public @Nullable OfflinePayment offlinePayment;
 
     /// The cancellation is present if it was requested while the saga was deciding, or if staff
     /// wrote a note or a message with it.
@@ -84,7 +84,7 @@ public final class OrderState {
     /// See [Order#unitsKept].
     public @Nullable List<Integer> unitsKept;
 
-    public Basis basis = Basis.NONE;
+    public BillingBasis basis = BillingBasis.NONE;
 
     /// See [Order#keptForBox].
     public long keptForBox;

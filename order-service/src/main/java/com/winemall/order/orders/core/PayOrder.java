@@ -54,8 +54,8 @@ public record PayOrder(
         /// Paying at pick-up is only possible for an order that is collected in a store.
         record PickupNeeded(Order order) implements Refusal {}
 
-        /// The customer has changed the way to pay too often.
-        record WayIsFixed(Order order) implements Refusal {}
+        /// The customer has changed the payment method too often.
+        record MethodIsFixed(Order order) implements Refusal {}
 
         /// The order costs more than the customer was shown.
         record TotalRose(Order order) implements Refusal {}

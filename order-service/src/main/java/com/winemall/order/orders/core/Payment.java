@@ -1,7 +1,7 @@
 package com.winemall.order.orders.core;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.WayToPay;
+import com.winemall.contracts.PaymentMethod;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// @param authorizeUntil the order's payment deadline
 /// @param capturedAt when the money was taken: at once by some providers, before the stock is
 ///   committed; kept after a refund
-/// @param dueAt when [PaymentSteps#next] is due. A direct payment is due, whatever its status,
+/// @param dueAt when [PaymentSteps#next] is due. An offline payment is due, whatever its status,
 ///   until the provider has closed an earlier attempt to pay online
 /// @param refunded the sum of the order's partial refunds in minor units, including those that were
 ///   not sent to the provider yet
@@ -37,7 +37,7 @@ public record Payment(
         long refunded,
         @Nullable String reference,
         boolean test,
-        WayToPay way) {
+        PaymentMethod method) {
 
     /// One instance has this long for a step. It is longer than the five calls to the provider that
     /// an authorisation may take.
@@ -48,7 +48,7 @@ public record Payment(
             Order order,
             @Nullable Payment before,
             PaymentToken token,
-            WayToPay way,
+            PaymentMethod method,
             PaymentMode mode,
             Instant now) {
         if (before != null && before.status != PaymentStatus.FAILED) {
@@ -62,7 +62,7 @@ public record Payment(
                 token,
                 Objects.requireNonNull(order.paymentDueAt()),
                 null,
-                way == WayToPay.PROVIDER || (before != null && !before.isDirect())
+                method == PaymentMethod.PROVIDER || (before != null && !before.isOffline())
                         ? now.plus(LEASE)
                         : null,
                 0,
@@ -71,7 +71,7 @@ public record Payment(
                 0,
                 before == null ? null : before.reference,
                 mode.test(),
-                way);
+                method);
     }
 
     /// Creates a payment for money that the provider's payment window has charged without a request
@@ -92,17 +92,17 @@ public record Payment(
                 0,
                 null,
                 mode.test(),
-                WayToPay.PROVIDER);
+                PaymentMethod.PROVIDER);
     }
 
     /// Returns whether staff have received the money, so that the provider knows nothing of it.
-    public boolean isDirect() {
-        return way != WayToPay.PROVIDER;
+    public boolean isOffline() {
+        return method != PaymentMethod.PROVIDER;
     }
 
     /// Returns whether staff had recorded this payment by mistake, so that no money has moved.
     boolean isWithdrawn() {
-        return isDirect() && status == PaymentStatus.FAILED;
+        return isOffline() && status == PaymentStatus.FAILED;
     }
 
     boolean isFree() {
@@ -141,7 +141,7 @@ public record Payment(
         return moved(PaymentStatus.FAILED, capturedAt, null, reason, reference, now);
     }
 
-    /// Makes a failed attempt of a direct payment that was a mistake. If the provider has yet to
+    /// Makes a failed attempt of an offline payment that was a mistake. If the provider has yet to
     /// close an attempt before it, that one counts again, and is closed like any other.
     Payment withdrawn(Instant now) {
         return new Payment(
@@ -159,7 +159,7 @@ public record Payment(
                 0,
                 reference,
                 test,
-                dueAt == null ? way : WayToPay.PROVIDER);
+                dueAt == null ? method : PaymentMethod.PROVIDER);
     }
 
     Payment captured(Instant now) {
@@ -191,7 +191,7 @@ public record Payment(
                 refunded,
                 reference == null ? providerReference : reference,
                 test,
-                way);
+                method);
     }
 
     /// Records a partial refund, after which the order goes on.
@@ -211,7 +211,7 @@ public record Payment(
                 refunded + part,
                 reference,
                 test,
-                way);
+                method);
     }
 
     Payment released(Instant now) {
@@ -231,17 +231,17 @@ public record Payment(
         return withNextCall(attempt, due, failures + 1, reason, now);
     }
 
-    /// Leases a direct payment for the call that returns what the provider has for its order.
+    /// Leases an offline payment for the call that returns what the provider has for its order.
     Payment closingEarlierAttempt(Instant now) {
         return withNextCall(attempt, now.plus(LEASE), 0, null, now);
     }
 
-    /// Records that the provider has closed the attempt that came before this direct payment.
+    /// Records that the provider has closed the attempt that came before this offline payment.
     Payment earlierAttemptClosed(Instant now) {
         return withNextCall(attempt, null, 0, null, now);
     }
 
-    /// Records that the provider has refused to refund the attempt before this direct payment. The
+    /// Records that the provider has refused to refund the attempt before this offline payment. The
     /// next request gets another name, and waits longer each time.
     Payment refundRefused(Duration delay, String reason, Instant now) {
         var due = now.plus(delay.multipliedBy(attempt - 1L));
@@ -269,7 +269,7 @@ public record Payment(
                 refunded,
                 reference,
                 test,
-                way);
+                method);
     }
 
     private Payment moved(
@@ -287,13 +287,13 @@ public record Payment(
                 null,
                 authorizeUntil,
                 captured,
-                isDirect() ? dueAt : due,
+                isOffline() ? dueAt : due,
                 0,
                 reason,
                 now,
                 refunded,
                 providerReference,
                 test,
-                way);
+                method);
     }
 }

@@ -1,6 +1,6 @@
 package com.winemall.order.orders.core;
 
-import com.winemall.contracts.WayToPay;
+import com.winemall.contracts.PaymentMethod;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -8,21 +8,21 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param amount in minor units
 /// @param deadline null for a paid order, which can lack money after staff have withdrawn an entry
-record PaymentRequest(WayToPay way, long amount, @Nullable Instant deadline) {
+record PaymentRequest(PaymentMethod method, long amount, @Nullable Instant deadline) {
 
     /// Returns null if the order cannot owe money, or its deadline is not confirmed yet.
     static @Nullable PaymentRequest of(Order order) {
-        var direct = order.directPayment();
+        var offline = order.offlinePayment();
         if (!order.awaitsPayment()) {
-            return direct != null && order.status().isPaid()
-                    ? new PaymentRequest(direct.way(), order.moneyMissing(), null)
+            return offline != null && order.status().isPaid()
+                    ? new PaymentRequest(offline.method(), order.moneyMissing(), null)
                     : null;
         }
-        if (direct == null) {
-            return new PaymentRequest(WayToPay.PROVIDER, order.total(), order.paymentDueAt());
+        if (offline == null) {
+            return new PaymentRequest(PaymentMethod.PROVIDER, order.total(), order.paymentDueAt());
         }
         return order.awaitsLongerHold()
                 ? null
-                : new PaymentRequest(direct.way(), order.amountToCover(), order.paymentDueAt());
+                : new PaymentRequest(offline.method(), order.amountToCover(), order.paymentDueAt());
     }
 }

@@ -1,9 +1,9 @@
 package com.winemall.order.orders.core;
 
+import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.QuietHours;
-import com.winemall.contracts.WayToPay;
+import com.winemall.contracts.order.OrderEvent.PaymentMethodChosen;
 import com.winemall.contracts.order.OrderEvent.PaymentRequestRevised;
-import com.winemall.contracts.order.OrderEvent.WayToPayChosen;
 import com.winemall.contracts.order.TransferAccount;
 import java.time.Duration;
 import java.util.Objects;
@@ -16,7 +16,7 @@ public record PaymentRequestRules(Order order, OrderBatch batch) {
     /// Tells the new account to a customer who still has to transfer money.
     public void accountChanged(TransferAccount account) {
         var request = PaymentRequest.of(order);
-        if (request != null && request.way() == WayToPay.TRANSFER && request.amount() > 0) {
+        if (request != null && request.method() == PaymentMethod.TRANSFER && request.amount() > 0) {
             publish(request, account);
         }
     }
@@ -38,11 +38,11 @@ public record PaymentRequestRules(Order order, OrderBatch batch) {
         }
     }
 
-    /// A choice of the way to pay is a request of its own.
+    /// A choice of the payment method is a request of its own.
     private @Nullable PaymentRequest afterChoice(@Nullable PaymentRequest before) {
         var told = before;
         for (var event : batch.events()) {
-            if (event instanceof WayToPayChosen it && it.orderId().equals(order.id())) {
+            if (event instanceof PaymentMethodChosen it && it.orderId().equals(order.id())) {
                 told = new PaymentRequest(it.way(), it.amount(), it.paymentDueAt());
             }
         }
@@ -53,7 +53,7 @@ public record PaymentRequestRules(Order order, OrderBatch batch) {
     /// by less than an hour was asked for there, or follows the mail to the winner of a ballot,
     /// which says so.
     private boolean isSeenOnPage(@Nullable PaymentRequest told, PaymentRequest request) {
-        if (request.way() != WayToPay.PROVIDER || told == null || told.deadline() == null) {
+        if (request.method() != PaymentMethod.PROVIDER || told == null || told.deadline() == null) {
             return false;
         }
         var deadline = Objects.requireNonNull(request.deadline());
@@ -68,7 +68,7 @@ public record PaymentRequestRules(Order order, OrderBatch batch) {
                         order.id(),
                         order.version(),
                         order.customerId(),
-                        request.way(),
+                        request.method(),
                         request.amount(),
                         request.deadline(),
                         order.paysAtPickup() ? order.handover().code() : null,

@@ -1,7 +1,7 @@
 package com.winemall.order.orders.core;
 
 import com.winemall.contracts.CancelReason;
-import com.winemall.contracts.WayToPay;
+import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.order.OrderEvent.PaymentPageOpened;
 import com.winemall.order.orders.core.PayOrder.Outcome;
 import com.winemall.order.orders.core.PayOrder.Outcome.Refusal;
@@ -131,28 +131,28 @@ public record PaymentRules(Order order, OrderBatch batch) {
         call(attempt(PaymentToken.NONE));
     }
 
-    /// Starts a payment with money that staff have recorded. [#confirmDirect] follows in the same
+    /// Starts a payment with money that staff have recorded. [#confirmOffline] follows in the same
     /// transaction.
-    void startDirect(WayToPay way) {
-        attempt(PaymentToken.NONE, way);
+    void startOffline(PaymentMethod method) {
+        attempt(PaymentToken.NONE, method);
     }
 
-    void confirmDirect() {
+    void confirmOffline() {
         confirmed(order.total(), null, true);
     }
 
     private Payment attempt(PaymentToken token) {
-        return attempt(token, WayToPay.PROVIDER);
+        return attempt(token, PaymentMethod.PROVIDER);
     }
 
-    private Payment attempt(PaymentToken token, WayToPay way) {
+    private Payment attempt(PaymentToken token, PaymentMethod method) {
         order.startPaying();
         return batch.payments.put(
                 Payment.attempt(
                         order,
                         batch.payments.find(order),
                         token,
-                        way,
+                        method,
                         batch.settings.mode(),
                         batch.now));
     }
@@ -178,7 +178,7 @@ public record PaymentRules(Order order, OrderBatch batch) {
                     failed(payment, "the customer has to act at the provider's page");
             case Captured _ -> captured(payment);
             case CaptureRefused(var reason) -> end(CancelReason.OVERDUE, reason);
-            case Released _ when payment.isDirect() ->
+            case Released _ when payment.isOffline() ->
                     batch.payments.put(payment.earlierAttemptClosed(now));
             case Released _ -> {
                 batch.payments.put(payment.released(now));
@@ -220,7 +220,7 @@ public record PaymentRules(Order order, OrderBatch batch) {
     ///   webhook
     public boolean reported(Intent intent) {
         var payment = batch.payments.find(order);
-        if (payment != null && payment.isDirect() && order.status() != OrderStatus.NOTPAYED) {
+        if (payment != null && payment.isOffline() && order.status() != OrderStatus.NOTPAYED) {
             return returnSecondPayment(payment, intent);
         }
         boolean hasEnded =
@@ -233,17 +233,17 @@ public record PaymentRules(Order order, OrderBatch batch) {
     /// Starts to return what the provider has for an order that was paid at pick-up or by transfer.
     ///
     /// @return false if a call is under way, which may have looked before the money arrived
-    private boolean returnSecondPayment(Payment direct, Intent intent) {
+    private boolean returnSecondPayment(Payment offline, Intent intent) {
         if (intent.money() == Money.CAPTURED || intent.refunded() > 0) {
             noteSecondPayment(intent.amount(), intent.atProvider() > 0);
         }
         if (intent.atProvider() == 0) {
             return true;
         }
-        if (direct.dueAt() != null) {
+        if (offline.dueAt() != null) {
             return false;
         }
-        var leased = direct.knownAs(intent.reference()).closingEarlierAttempt(batch.now);
+        var leased = offline.knownAs(intent.reference()).closingEarlierAttempt(batch.now);
         batch.paymentCalls.put(order.id(), batch.payments.put(leased));
         return true;
     }
@@ -316,8 +316,8 @@ public record PaymentRules(Order order, OrderBatch batch) {
         batch.publish(OrderEvents.paid(order, batch.settings));
         new BillingRules(order, batch).repriceBox();
         // Staff may have withdrawn an entry while the saga was committing the stock.
-        if (payment.isDirect() && new CorrectionRules(order, batch).followMoney()) {
-            new DirectPaymentRules(order, batch).announce();
+        if (payment.isOffline() && new CorrectionRules(order, batch).followMoney()) {
+            new OfflinePaymentRules(order, batch).announce();
         }
     }
 
@@ -359,18 +359,18 @@ public record PaymentRules(Order order, OrderBatch batch) {
             call(
                     Payment.unasked(order.id(), intent.amount(), batch.settings.mode(), batch.now)
                             .knownAs(intent.reference()));
-        } else if (payment.isDirect()) {
+        } else if (payment.isOffline()) {
             returnSecondPayment(payment, intent);
         } else if (payment.capturedAt() == null) {
             call(payment.knownAs(intent.reference()).returning(null, batch.now));
         }
     }
 
-    /// Starts the payment's next step. The shop already has the money of a direct payment, so its
+    /// Starts the payment's next step. The shop already has the money of an offline payment, so its
     /// answer is known without a call.
     private void call(Payment leased) {
         batch.payments.put(leased);
-        if (leased.isDirect()) {
+        if (leased.isOffline()) {
             settle(
                     leased,
                     leased.status() == PaymentStatus.CAPTURING

@@ -71,7 +71,7 @@ public record PaymentSteps(
     /// Takes the next step of a payment that is due. An order that costs nothing goes through the
     /// same steps, but the provider is not called.
     public Answer next(Payment payment) {
-        if (payment.isDirect()) {
+        if (payment.isOffline()) {
             return closeEarlierAttempt(payment);
         }
         return switch (payment.status()) {
@@ -85,17 +85,17 @@ public record PaymentSteps(
     }
 
     /// An attempt that counted as failed may still have reserved or taken money (ADR 87).
-    private Answer closeEarlierAttempt(Payment direct) {
-        if (direct.isFromTrialBefore(mode)) {
+    private Answer closeEarlierAttempt(Payment offline) {
+        if (offline.isFromTrialBefore(mode)) {
             return new Released();
         }
-        return release(direct, intent -> refundSecondPayment(direct, intent));
+        return release(offline, intent -> refundSecondPayment(offline, intent));
     }
 
     /// The money was never revenue, so the order gets no refund of its own. It stays at the
     /// provider if it is disputed or cannot be refunded.
-    private Answer refundSecondPayment(Payment direct, Intent intent) {
-        var name = "paid-twice-" + direct.attempt();
+    private Answer refundSecondPayment(Payment offline, Intent intent) {
+        var name = "paid-twice-" + offline.attempt();
         long left = intent.atProvider();
         var made = intent.refunds().get(name);
         if (left == 0 || made != null || !intent.disputes().isEmpty()) {
@@ -103,7 +103,7 @@ public record PaymentSteps(
         }
         var answer =
                 provider.refund(
-                        direct.charge().withReference(intent.reference()),
+                        offline.charge().withReference(intent.reference()),
                         new RefundRequest(name, left, left));
         return answer instanceof Answer tryAgain
                 ? tryAgain

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /// Money that a customer is to get back, and the rules for asking the provider. Pure: no clock and
 /// no I/O.
 ///
-/// @param id the id of its reduction, or the id of its order if it returns the money that was left
+/// @param id the id of its adjustment, or the id of its order if it returns the money that was left
 ///   when the order ended
 /// @param amount in minor units
 /// @param attempt from 1; the next one begins only after the provider has refused this one
@@ -230,7 +230,7 @@ public record Refund(
     }
 
     /// Returns a settled refund whose settlement is empty.
-    Refund withoutWords() {
+    Refund withoutNotes() {
         return settled("", Objects.requireNonNull(settledBy), since);
     }
 

@@ -20,7 +20,7 @@ public record RefundRules(Order order, OrderBatch batch) {
             var refund =
                     Refund.requested(
                             id, order.id(), amount, batch.now, batch.now.plus(Refund.LEASE));
-            if (Objects.requireNonNull(batch.payments.find(order)).isDirect()) {
+            if (Objects.requireNonNull(batch.payments.find(order)).isOffline()) {
                 batch.refunds.put(refund.leftToStaff(batch.now));
                 new CorrectionRules(order, batch).followMoney();
             } else {
@@ -35,7 +35,7 @@ public record RefundRules(Order order, OrderBatch batch) {
         for (var refund : List.copyOf(batch.refunds.of(order))) {
             if (refund.state() == RefundState.DUE && order.moneyMissing() > 0) {
                 change(refund, refund.setOff(batch.now));
-                new DirectPaymentRules(order, batch).credit(refund.amount());
+                new OfflinePaymentRules(order, batch).credit(refund.amount());
             }
         }
     }
@@ -69,10 +69,10 @@ public record RefundRules(Order order, OrderBatch batch) {
 
     /// Deletes the words with which staff described how they paid a refund, because these often
     /// name a bank account.
-    void eraseWords() {
+    void eraseNotes() {
         batch.refunds.of(order).stream()
                 .filter(it -> it.state() == RefundState.SETTLED)
-                .forEach(it -> batch.refunds.put(it.withoutWords()));
+                .forEach(it -> batch.refunds.put(it.withoutNotes()));
     }
 
     private Optional<Refund> find(UUID id) {
@@ -94,7 +94,7 @@ public record RefundRules(Order order, OrderBatch batch) {
                                         order,
                                         order.version(),
                                         after,
-                                        reductionOf(after),
+                                        adjustmentOf(after),
                                         isNothingKept()));
                 case FAILED ->
                         batch.publish(
@@ -135,8 +135,8 @@ public record RefundRules(Order order, OrderBatch batch) {
                 || (payment.rest() == 0 && !order.basis().isKeptWithoutGoodwill());
     }
 
-    @Nullable Reduction reductionOf(Refund refund) {
-        return batch.reductions.of(order).stream()
+    @Nullable Adjustment adjustmentOf(Refund refund) {
+        return batch.adjustments.of(order).stream()
                 .filter(it -> it.id().value().equals(refund.id()))
                 .findFirst()
                 .orElse(null);

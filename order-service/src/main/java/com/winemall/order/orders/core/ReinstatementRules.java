@@ -5,7 +5,7 @@ import com.winemall.contracts.CouponCode;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.order.OrderEvent.MoneyRecorded;
-import com.winemall.order.orders.core.DirectPaymentRules.NewEntry;
+import com.winemall.order.orders.core.OfflinePaymentRules.NewEntry;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
@@ -39,9 +39,9 @@ public record ReinstatementRules(Order order, OrderBatch batch) {
         if (obstacle != null) {
             return new Outcome.NotPossible(order, obstacle);
         }
-        var account = Objects.requireNonNull(order.directPayment());
+        var account = Objects.requireNonNull(order.offlinePayment());
         if (late != null && account.entry(late.id()).isEmpty()) {
-            if (account.entries().size() >= DirectPaymentRules.ENTRIES_MAX) {
+            if (account.entries().size() >= OfflinePaymentRules.ENTRIES_MAX) {
                 return new Outcome.NotPossible(order, "No further money can be recorded for it");
             }
             account = account.with(late.at(batch.now));
@@ -59,7 +59,7 @@ public record ReinstatementRules(Order order, OrderBatch batch) {
                 return new Outcome.OutOfStock(line.productId(), units);
             }
         }
-        order.setDirectPayment(account);
+        order.setOfflinePayment(account);
         var successor =
                 Order.reinstating(
                         order,
@@ -69,7 +69,7 @@ public record ReinstatementRules(Order order, OrderBatch batch) {
                         within,
                         batch.settings.times(),
                         batch.now);
-        order.setDirectPayment(account.withoutEntries());
+        order.setOfflinePayment(account.withoutEntries());
         order.reinstateAs(successor.id());
         batch.publish(
                 new MoneyRecorded(
@@ -90,7 +90,7 @@ public record ReinstatementRules(Order order, OrderBatch batch) {
     private Outcome repeated(OrderId successorId, @Nullable NewEntry late) {
         var successor = batch.otherOrders.of(Set.of(successorId)).iterator().next();
         return late == null
-                        || Objects.requireNonNull(successor.directPayment())
+                        || Objects.requireNonNull(successor.offlinePayment())
                                 .entry(late.id())
                                 .isPresent()
                 ? new Outcome.Placed(successor)
@@ -99,7 +99,7 @@ public record ReinstatementRules(Order order, OrderBatch batch) {
 
     /// Staff can try again with a new order that the saga has refused.
     private @Nullable String whyNot() {
-        if (order.directPayment() == null
+        if (order.offlinePayment() == null
                 || !(order.status() == OrderStatus.TIMEOUT || order.wasRefused())) {
             return "Only an order that has lapsed while it waited for a transfer or a pick-up can be reinstated";
         }

@@ -35,7 +35,7 @@ public record RepairRules(Order order, OrderBatch batch) {
         var mode = batch.settings.mode();
         if (order.awaitsPayment()) {
             return intent != null
-                            && (payment == null || !payment.isDirect() || payment.isWithdrawn())
+                            && (payment == null || !payment.isOffline() || payment.isWithdrawn())
                             && intent.money() == Money.CAPTURED
                             && intent.mode().equals(mode)
                             && intent.amount() == order.total()
@@ -46,7 +46,7 @@ public record RepairRules(Order order, OrderBatch batch) {
         if (!order.status().isPaid() || payment == null) {
             return Keeping.NOT_POSSIBLE;
         }
-        if (payment.isFree() || payment.isDirect() || payment.isFromTrialBefore(mode)) {
+        if (payment.isFree() || payment.isOffline() || payment.isFromTrialBefore(mode)) {
             return Keeping.AS_IT_IS;
         }
         if (intent == null || !intent.mode().equals(mode) || intent.amount() != payment.amount()) {
@@ -93,41 +93,41 @@ public record RepairRules(Order order, OrderBatch batch) {
     private boolean recordRefunds(List<OrderLine> units, long amount, boolean restocked) {
         long delivery = 0;
         if (batch.othersInBoxOf(order).stream().anyMatch(Order::awaitsPayment)
-                && Split.of(order.lines(), units).isPresent()) {
+                && LineSplit.of(order.lines(), units).isPresent()) {
             var worth =
-                    Difference.without(
+                    BillChange.without(
                             new BillingRules(order, batch).box(), order.id(), units, List.of());
             delivery = Math.clamp(amount - worth.refund(), 0, worth.billAfter().deliveryCost());
         }
         if ((delivery < amount || !units.isEmpty())
                 && !recordRefund(
-                        new ReduceOrder(units, amount - delivery, NOTE, null, restocked))) {
+                        new AdjustOrder(units, amount - delivery, NOTE, null, restocked))) {
             return false;
         }
         return delivery == 0
                 || recordRefund(
-                        new ReduceOrder(
+                        new AdjustOrder(
                                 List.of(),
                                 delivery,
                                 NOTE,
                                 null,
                                 restocked,
-                                new ReduceOrder.AmountFor.Delivery(),
+                                new AdjustOrder.AmountFor.Delivery(),
                                 false,
                                 null));
     }
 
-    private boolean recordRefund(ReduceOrder made) {
+    private boolean recordRefund(AdjustOrder made) {
         // Such a refund would end the order, and return all the rest of its money.
         boolean takesEverything =
                 !made.lines().isEmpty()
                         && order.status().isInShop()
-                        && Split.of(order.lines(), made.lines())
-                                .filter(Split::isEverything)
+                        && LineSplit.of(order.lines(), made.lines())
+                                .filter(LineSplit::isEverything)
                                 .isPresent();
         if (takesEverything
-                || !(new ReductionRules(order, batch).refundDespiteHold(made)
-                        instanceof ReduceOrder.Outcome.Reduced)) {
+                || !(new AdjustmentRules(order, batch).refundDespiteHold(made)
+                        instanceof AdjustOrder.Outcome.Adjusted)) {
             return false;
         }
         order.revision().skipLostVersions();

@@ -36,7 +36,8 @@ public record ReplacementRules(Order order, OrderBatch batch) {
         var spokenFor =
                 Stream.concat(unsent(), new WithdrawalRules(order, batch).announced().stream())
                         .toList();
-        var split = Split.of(order.lines(), lines).filter(it -> it.keeps(spokenFor)).orElse(null);
+        var split =
+                LineSplit.of(order.lines(), lines).filter(it -> it.keeps(spokenFor)).orElse(null);
         if (split == null) {
             return new Outcome.NotPossible(
                     order,
@@ -85,7 +86,7 @@ public record ReplacementRules(Order order, OrderBatch batch) {
         return !first.status().hasLeft()
                 || first.hold() != null
                 || first.isRefunded()
-                || Split.of(first.lines(), unitsOf(order).toList()).isEmpty();
+                || LineSplit.of(first.lines(), unitsOf(order).toList()).isEmpty();
     }
 
     /// Returns the units of this order's replacements that have neither left the shop nor ended.

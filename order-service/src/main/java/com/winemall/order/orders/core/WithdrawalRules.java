@@ -106,17 +106,17 @@ public record WithdrawalRules(Order order, OrderBatch batch) {
                     "These bottles were refunded in advance, so nothing can be deducted");
         }
         if (receipt.restock()) {
-            new ReductionRules(order, batch).restock(units);
+            new AdjustmentRules(order, batch).restock(units);
         }
         return Optional.empty();
     }
 
     /// @return why the receipt is refused
     private Optional<String> refund(OrderLine units, ReturnReason reason, Receipt receipt) {
-        return switch (new ReductionRules(order, batch).refundReturned(units, reason, receipt)) {
-            case ReduceOrder.Outcome.Reduced _, ReduceOrder.Outcome.Settled _ -> Optional.empty();
-            case ReduceOrder.Outcome.NotPossible(_, var detail) -> Optional.of(detail);
-            case ReduceOrder.Outcome.TooMuch(var detail) -> Optional.of(detail);
+        return switch (new AdjustmentRules(order, batch).refundReturned(units, reason, receipt)) {
+            case AdjustOrder.Outcome.Adjusted _, AdjustOrder.Outcome.Settled _ -> Optional.empty();
+            case AdjustOrder.Outcome.NotPossible(_, var detail) -> Optional.of(detail);
+            case AdjustOrder.Outcome.TooMuch(var detail) -> Optional.of(detail);
         };
     }
 

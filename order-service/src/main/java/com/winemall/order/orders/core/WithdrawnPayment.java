@@ -1,7 +1,7 @@
 package com.winemall.order.orders.core;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.WayToPay;
+import com.winemall.contracts.PaymentMethod;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +15,6 @@ public record WithdrawnPayment(
         Instant paidAt,
         Instant withdrawnAt,
         long amount,
-        WayToPay way,
+        PaymentMethod method,
         Bill bill,
         @Nullable String country) {}

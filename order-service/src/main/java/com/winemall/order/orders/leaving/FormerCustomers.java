@@ -29,7 +29,7 @@ import org.springframework.stereotype.Component;
 /// Cancels the orders of former customers that are unpaid or cannot be sent, and removes these
 /// customers from the queues of releases. Paid orders with an address are still sent.
 ///
-/// It also deletes the addresses and notes in their orders, reductions and refunds. For paid
+/// It also deletes the addresses and notes in their orders, adjustments and refunds. For paid
 /// orders, this happens when the retention period for contracts is over, and for other orders at
 /// once.
 @Component

@@ -4,7 +4,7 @@ import static com.winemall.order.orders.persistence.OrderRows.SELECT;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.WayToPay;
+import com.winemall.contracts.PaymentMethod;
 import com.winemall.order.orders.OrderList;
 import com.winemall.order.orders.OrderList.Search;
 import com.winemall.order.orders.core.Order;
@@ -154,12 +154,12 @@ class JdbcOrderList implements OrderList {
     }
 
     @Override
-    public List<Order> withDirectPayment(
-            OpenMoney state, @Nullable WayToPay way, long offset, int size) {
+    public List<Order> withOfflinePayment(
+            OpenMoney state, @Nullable PaymentMethod method, long offset, int size) {
         return jdbc.sql(
                         SELECT
                                 + "where "
-                                + hasOpenMoney(state, way)
+                                + hasOpenMoney(state, method)
                                 + " order by number, id offset :offset limit :size")
                 .param("offset", offset)
                 .param("size", size)
@@ -168,20 +168,22 @@ class JdbcOrderList implements OrderList {
     }
 
     @Override
-    public long countWithDirectPayment(OpenMoney state, @Nullable WayToPay way) {
-        return jdbc.sql("select count(*) from customer_order where " + hasOpenMoney(state, way))
+    public long countWithOfflinePayment(OpenMoney state, @Nullable PaymentMethod method) {
+        return jdbc.sql("select count(*) from customer_order where " + hasOpenMoney(state, method))
                 .query(Long.class)
                 .single();
     }
 
-    private static String hasOpenMoney(OpenMoney state, @Nullable WayToPay way) {
+    private static String hasOpenMoney(OpenMoney state, @Nullable PaymentMethod method) {
         var isOpen =
                 switch (state) {
                     case AWAITED -> "status = 'NOTPAYED' and direct_payment is not null";
                     case MISSING -> "money_balance < 0";
                     case SURPLUS -> "money_balance > 0";
                 };
-        return way == null ? isOpen : isOpen + " and direct_payment ->> 'way' = '" + way + "'";
+        return method == null
+                ? isOpen
+                : isOpen + " and direct_payment ->> 'way' = '" + method + "'";
     }
 
     @Override

@@ -113,7 +113,7 @@ select exists (select 1 from payment
                 .update();
     }
 
-    /// A direct payment that closes an earlier attempt counts as RETURNING.
+    /// An offline payment that closes an earlier attempt counts as RETURNING.
     @Override
     public List<UnderWay> underWay() {
         return jdbc.sql(

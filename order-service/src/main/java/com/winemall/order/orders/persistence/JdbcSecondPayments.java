@@ -13,7 +13,7 @@ import org.springframework.stereotype.Repository;
 @Repository
 class JdbcSecondPayments implements SecondPayments, OrderBatchListener {
 
-    /// If the direct payment is withdrawn before the refund, the charge is no longer a second
+    /// If the offline payment is withdrawn before the refund, the charge is no longer a second
     /// payment, but the order's own attempt.
     private static final String LISTED =
             "from second_payment join payment using (order_id) where way <> 'PROVIDER' or not is_left";

@@ -47,7 +47,7 @@ class JdbcUnpaidOrders implements UnpaidOrders {
     }
 
     @Override
-    public Unpaid withDirectPayment(CustomerId customer, int lapsedMax, Instant since) {
+    public Unpaid withOfflinePayment(CustomerId customer, int lapsedMax, Instant since) {
         return count("direct_payment is not null", Set.of(customer), lapsedMax, since)
                 .getOrDefault(customer, Unpaid.NOTHING);
     }

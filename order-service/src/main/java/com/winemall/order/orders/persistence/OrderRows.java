@@ -12,14 +12,14 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.order.Parcel;
-import com.winemall.order.orders.core.Basis;
 import com.winemall.order.orders.core.Bill;
+import com.winemall.order.orders.core.BillingBasis;
 import com.winemall.order.orders.core.Checkout;
 import com.winemall.order.orders.core.Conditions;
-import com.winemall.order.orders.core.DirectPayment;
 import com.winemall.order.orders.core.Fulfilment;
 import com.winemall.order.orders.core.FulfilmentHold;
 import com.winemall.order.orders.core.LineItem;
+import com.winemall.order.orders.core.OfflinePayment;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.Order.Cancellation;
 import com.winemall.order.orders.core.OrderOrigin;
@@ -69,7 +69,7 @@ final class OrderRows {
                             column("sale_id", "uuid", Order::saleId),
                             column("replaces", "uuid", Order::replaces),
                             column("reinstates", "uuid", Order::reinstates),
-                            column("direct_payment", "jsonb", it -> json(it.directPayment())),
+                            column("direct_payment", "jsonb", it -> json(it.offlinePayment())),
                             column("wait_until", "timestamptz", Order::waitUntil),
                             column(
                                     "reservation_seconds",
@@ -112,7 +112,7 @@ final class OrderRows {
                             column("total", "bigint", Order::total),
                             column("told_at", "timestamptz", Order::toldAt),
                             column("payment_due_at", "timestamptz", Order::paymentDueAt),
-                            column("direct_payment", "jsonb", it -> json(it.directPayment())),
+                            column("direct_payment", "jsonb", it -> json(it.offlinePayment())),
                             column("money_balance", "bigint", Order::moneyBalance),
                             column("is_reopened", "boolean", Order::isReopened),
                             column("is_corrected", "boolean", Order::isCorrected),
@@ -216,10 +216,10 @@ final class OrderRows {
         state.position = row.getObject("position", Integer.class);
         state.toldAt = instantOrNull(row, "told_at");
         state.paymentDueAt = instantOrNull(row, "payment_due_at");
-        state.directPayment =
+        state.offlinePayment =
                 convert(
                         row.getString("direct_payment"),
-                        it -> JSON.readValue(it, DirectPayment.class));
+                        it -> JSON.readValue(it, OfflinePayment.class));
         state.cancellation = cancellation(row);
         state.dueAt = instantOrNull(row, "due_at");
         state.sagaVersion = row.getLong("saga_version");
@@ -294,13 +294,13 @@ final class OrderRows {
         return convert(row.getString("fulfilment"), it -> JSON.readValue(it, Fulfilment.class));
     }
 
-    private static Basis basis(ResultSet row) throws SQLException {
+    private static BillingBasis basis(ResultSet row) throws SQLException {
         var json = row.getString("basis");
-        return json == null ? Basis.NONE : JSON.readValue(json, Basis.class);
+        return json == null ? BillingBasis.NONE : JSON.readValue(json, BillingBasis.class);
     }
 
     private static @Nullable String basisJson(Order order) {
-        return order.basis().equals(Basis.NONE) ? null : json(order.basis());
+        return order.basis().equals(BillingBasis.NONE) ? null : json(order.basis());
     }
 
     private static List<String> withdrawnNumbers(ResultSet row) throws SQLException {

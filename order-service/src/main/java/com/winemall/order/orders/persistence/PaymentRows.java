@@ -5,7 +5,7 @@ import static com.winemall.starter.database.jdbc.SqlTimes.instant;
 import static com.winemall.starter.database.jdbc.SqlTimes.instantOrNull;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.WayToPay;
+import com.winemall.contracts.PaymentMethod;
 import com.winemall.order.orders.core.Payment;
 import com.winemall.order.orders.core.PaymentStatus;
 import com.winemall.order.orders.core.PaymentToken;
@@ -40,7 +40,7 @@ final class PaymentRows {
                             column("refunded", "bigint", Payment::refunded),
                             column("reference", "text", Payment::reference),
                             column("test", "boolean", Payment::test),
-                            column("way", "text", Payment::way)));
+                            column("way", "text", Payment::method)));
 
     static final String COLUMNS = TABLE.names();
 
@@ -63,6 +63,6 @@ final class PaymentRows {
                 row.getLong("refunded"),
                 row.getString("reference"),
                 row.getBoolean("test"),
-                WayToPay.valueOf(row.getString("way")));
+                PaymentMethod.valueOf(row.getString("way")));
     }
 }

@@ -1,7 +1,7 @@
 package com.winemall.order.orders.web;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.WayToPay;
+import com.winemall.contracts.PaymentMethod;
 import com.winemall.order.orders.AnswerTimeouts;
 import com.winemall.order.orders.OrderBatches;
 import com.winemall.order.orders.OrderLimits;
@@ -9,8 +9,8 @@ import com.winemall.order.orders.OrderWatchers;
 import com.winemall.order.orders.Orders;
 import com.winemall.order.orders.PayerListener;
 import com.winemall.order.orders.PickupCodes;
-import com.winemall.order.orders.core.DirectPaymentRules.Choice;
 import com.winemall.order.orders.core.LockedOrder;
+import com.winemall.order.orders.core.OfflinePaymentRules.Choice;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderSettings;
 import com.winemall.order.orders.core.OrderStatus;
@@ -24,6 +24,7 @@ import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.StrictBody;
 import com.winemall.tokens.Role;
 import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -45,7 +46,7 @@ class DirectPaymentController {
     private final OrderBatches batches;
     private final OrderWatchers watchers;
     private final AnswerTimeouts timeouts;
-    private final OfferedWays offered;
+    private final AvailablePaymentMethods offered;
     private final OrderLimits limits;
     private final LongHolds longHolds;
     private final TermsVersions termsVersions;
@@ -59,7 +60,7 @@ class DirectPaymentController {
             OrderBatches batches,
             OrderWatchers watchers,
             AnswerTimeouts timeouts,
-            OfferedWays offered,
+            AvailablePaymentMethods offered,
             OrderLimits limits,
             LongHolds longHolds,
             TermsVersions termsVersions,
@@ -86,12 +87,13 @@ class DirectPaymentController {
     /// groups and limits are. The customer's e-mail address has to be confirmed.
     @Operation(summary = "Choose to pay at pick-up or by transfer")
     @PutMapping("/api/orders/{id}/way-to-pay")
-    OrderView choose(Caller caller, @PathVariable UUID id, @Valid @RequestBody WayChoice body) {
+    OrderView choose(
+            Caller caller, @PathVariable UUID id, @Valid @RequestBody PaymentMethodChoice body) {
         dataLossGate.requireSelling();
         var choice = choiceOf(body);
         Predicate<Order> mayChoose = it -> isOwn(it, caller) || caller.has(Role.SUPPORT);
         orders.find(new OrderId(id))
-                .filter(mayChoose.and(it -> it.directPayment() == null))
+                .filter(mayChoose.and(it -> it.offlinePayment() == null))
                 .ifPresent(it -> longHolds.requireConfirmedAddress(it, caller));
         var order =
                 batches.change(new OrderId(id), mayChoose, it -> apply(it, choice, caller))
@@ -102,15 +104,15 @@ class DirectPaymentController {
         return OrderView.of(order.awaitsLongerHold() ? awaitHold(order) : order, caller);
     }
 
-    private Choice choiceOf(WayChoice body) {
-        if (body.way() == WayToPay.PROVIDER) {
+    private Choice choiceOf(PaymentMethodChoice body) {
+        if (body.way() == PaymentMethod.PROVIDER) {
             throw ProblemException.invalid("way", "must be AT_PICKUP or TRANSFER");
         }
         var terms = termsVersions.resolve(body.termsVersion());
         var current = settings.get();
         return new Choice(
                 body.way(),
-                shop.get().waysToPay().timeFor(body.way()),
+                shop.get().paymentMethods().timeFor(body.way()),
                 PickupCodes.next(),
                 body.fulfilment() == null
                         ? null
@@ -127,15 +129,15 @@ class DirectPaymentController {
     private Order apply(LockedOrder locked, Choice choice, Caller caller) {
         var order = locked.order();
         if (isOwn(order, caller)) {
-            offered.require(choice.way(), order, caller.groups());
-            limits.refuseDirectPayment(order)
+            offered.require(choice.method(), order, caller.groups());
+            limits.refuseOfflinePayment(order)
                     .ifPresent(refusal -> {
                         throw OrderProblem.of(refusal);
                     });
         } else {
-            offered.requireForStaff(choice.way(), order);
+            offered.requireForStaff(choice.method(), order);
         }
-        locked.directPayment()
+        locked.offlinePayment()
                 .choose(choice)
                 .ifPresent(refusal -> {
                     throw OrderProblem.of(refusal);
@@ -168,8 +170,9 @@ class DirectPaymentController {
     /// @param termsVersion that the customer was shown, if the order began without a checkout
     /// @param confirmedAge the age that the customer has confirmed to have reached
     /// @param shownTotal the total that the customer agreed to, in minor units
-    record WayChoice(
-            @NotNull WayToPay way,
+    @Schema(name = "WayChoice")
+    record PaymentMethodChoice(
+            @NotNull PaymentMethod way,
             @Nullable @Valid NewFulfilment fulfilment,
             @Nullable @Size(min = 1, max = 40) String termsVersion,
             @Nullable @Min(18) @Max(25) Integer confirmedAge,

@@ -136,8 +136,8 @@ public interface OrderProblem {
                             FULFILMENT_NOT_POSSIBLE,
                             "An order that is paid at pick-up has to be collected in a store",
                             order);
-            case PayOrder.Outcome.WayIsFixed _ ->
-                    refused(WAY_NOT_OFFERED, "The way to pay was changed too often", order);
+            case PayOrder.Outcome.MethodIsFixed _ ->
+                    refused(WAY_NOT_OFFERED, "The payment method was changed too often", order);
             case PayOrder.Outcome.TooCheap _ -> NewFulfilment.tooCheap();
             case PayOrder.Outcome.NotPayable _ -> {
                 var why = order.reason() == null ? "" : ", because of " + order.reason();

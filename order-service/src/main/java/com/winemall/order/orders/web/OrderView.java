@@ -6,10 +6,10 @@ import com.winemall.contracts.CouponCode;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.Titled;
-import com.winemall.contracts.WayToPay;
 import com.winemall.contracts.order.Parcel;
 import com.winemall.order.orders.core.Conditions;
 import com.winemall.order.orders.core.Fulfilment;
@@ -65,7 +65,7 @@ public record OrderView(
         long total,
         @Nullable Long keptForBox,
         @Nullable Instant paymentDueAt,
-        @Nullable DirectPaymentView directPayment,
+        @Nullable OfflinePaymentView directPayment,
         @Nullable Integer position,
         @Nullable SaleId eventId,
         @Nullable Integer minimumBottles,
@@ -123,7 +123,7 @@ public record OrderView(
                 order.total(),
                 order.keptForBox() == 0 ? null : order.keptForBox(),
                 order.paymentDueAt(),
-                DirectPaymentView.of(order, showsBooks),
+                OfflinePaymentView.of(order, showsBooks),
                 order.position(),
                 order.saleId(),
                 order.bottlesToKeep() == 0 ? null : order.bottlesToKeep(),
@@ -158,8 +158,8 @@ public record OrderView(
     /// @param reinstates the lapsed order whose late money this one got
     /// @param reinstatedAs the order to which the money of this lapsed one has moved
     @Schema(name = "DirectPayment")
-    public record DirectPaymentView(
-            WayToPay way,
+    public record OfflinePaymentView(
+            PaymentMethod way,
             long received,
             long missing,
             long surplus,
@@ -168,16 +168,16 @@ public record OrderView(
             @Nullable OrderId reinstates,
             @Nullable OrderId reinstatedAs) {
 
-        static @Nullable DirectPaymentView of(Order order, boolean showsBooks) {
-            var direct = order.directPayment();
-            return direct == null
+        static @Nullable OfflinePaymentView of(Order order, boolean showsBooks) {
+            var offline = order.offlinePayment();
+            return offline == null
                     ? null
-                    : new DirectPaymentView(
-                            direct.way(),
-                            direct.received(),
+                    : new OfflinePaymentView(
+                            offline.method(),
+                            offline.received(),
                             order.moneyMissing(),
                             order.surplus(),
-                            showsBooks ? direct.entries() : null,
+                            showsBooks ? offline.entries() : null,
                             (showsBooks && order.isInDoubt()) ? true : null,
                             order.reinstates(),
                             order.reinstatedAs());

@@ -1,15 +1,15 @@
 package com.winemall.order.orders.web;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.WayToPay;
+import com.winemall.contracts.PaymentMethod;
 import com.winemall.order.orders.AnswerTimeouts;
 import com.winemall.order.orders.Buyers;
 import com.winemall.order.orders.OrderBatches;
 import com.winemall.order.orders.OrderWatchers;
 import com.winemall.order.orders.Orders;
-import com.winemall.order.orders.core.DirectPaymentRules.NewEntry;
 import com.winemall.order.orders.core.LineItem;
 import com.winemall.order.orders.core.MoneyEntry;
+import com.winemall.order.orders.core.OfflinePaymentRules.NewEntry;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderStatus;
 import com.winemall.order.orders.core.ReinstatementRules.Outcome;
@@ -86,9 +86,11 @@ class ReinstatementController {
         var forSale = stock.forSale(lapsed.linesLeft().stream().map(LineItem::productId).toList());
         var late = body.payment() == null ? null : body.payment().by(caller);
         var by = new Order.Staff(caller.id(), caller.name());
-        var account = lapsed.directPayment();
+        var account = lapsed.offlinePayment();
         var within =
-                shop.get().waysToPay().timeFor(account == null ? WayToPay.TRANSFER : account.way());
+                shop.get()
+                        .paymentMethods()
+                        .timeFor(account == null ? PaymentMethod.TRANSFER : account.method());
         var outcome =
                 batches.change(
                         lapsed.id(), it -> it.reinstatement().place(late, by, within, forSale));

@@ -20,7 +20,7 @@ class RestatedEventController implements RepublishedEventApi {
     @Override
     public List<RepublishedEvent> events(UUID id) {
         return batches
-                .change(new OrderId(id), order -> order.restatements().events())
+                .change(new OrderId(id), order -> order.republishing().events())
                 .orElse(List.of())
                 .stream()
                 .map(it -> RepublishedEvent.of(it.item(), it.at(), it.event()))

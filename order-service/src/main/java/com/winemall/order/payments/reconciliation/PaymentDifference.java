@@ -52,7 +52,7 @@ record PaymentDifference(
             @Nullable Payment ours,
             @Nullable LedgerEntry theirs,
             PaymentMode mode) {
-        if (ours != null && ours.isDirect()) {
+        if (ours != null && ours.isOffline()) {
             // Any money at the provider is a second payment of this order.
             return between(orderId, null, theirs, mode);
         }

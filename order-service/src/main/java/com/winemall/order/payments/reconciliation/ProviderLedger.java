@@ -178,7 +178,7 @@ class ProviderLedger implements Comparison {
             var theirs = entries(start.minus(MARGIN), end.plus(MARGIN));
             var ours = new HashMap<>(payments.changed(start, end));
             ours.putAll(payments.of(theirs.keySet()));
-            ours.values().removeIf(Payment::isDirect);
+            ours.values().removeIf(Payment::isOffline);
             theirs.forEach((order, entry) -> {
                 if (PaymentDifference.between(order, ours.remove(order), entry, mode.get())
                         .isPresent()) {
@@ -227,7 +227,7 @@ class ProviderLedger implements Comparison {
         boolean isLeftToRefunds =
                 payment != null
                         && payment.status() == PaymentStatus.RETURNED
-                        && !payment.isDirect()
+                        && !payment.isOffline()
                         && latest != null
                         && latest.money() == Money.CAPTURED
                         && latest.amount() - latest.refunded() <= notRefunded;
@@ -268,7 +268,7 @@ class ProviderLedger implements Comparison {
         boolean mayHaveMoney =
                 provider.isSetUp()
                         || reference != null
-                        || (payment != null && !payment.isDirect() && payment.amount() > 0);
+                        || (payment != null && !payment.isOffline() && payment.amount() > 0);
         return mayHaveMoney ? find(chargeOf(order, payment, reference)) : Optional.empty();
     }
 

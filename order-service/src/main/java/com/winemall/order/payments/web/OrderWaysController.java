@@ -1,13 +1,14 @@
 package com.winemall.order.payments.web;
 
-import com.winemall.contracts.WayToPay;
+import com.winemall.contracts.PaymentMethod;
 import com.winemall.order.orders.Orders;
-import com.winemall.order.orders.web.OfferedWays;
+import com.winemall.order.orders.web.AvailablePaymentMethods;
 import com.winemall.order.orders.web.OrderAccess;
 import com.winemall.settings.BankAccount;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.starter.web.Caller;
 import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
@@ -20,37 +21,42 @@ import org.springframework.web.bind.annotation.RestController;
 class OrderWaysController {
 
     private final Orders orders;
-    private final OfferedWays offered;
+    private final AvailablePaymentMethods offered;
     private final CurrentSettings settings;
 
-    OrderWaysController(Orders orders, OfferedWays offered, CurrentSettings settings) {
+    OrderWaysController(Orders orders, AvailablePaymentMethods offered, CurrentSettings settings) {
         this.orders = orders;
         this.offered = offered;
         this.settings = settings;
     }
 
-    @Operation(summary = "List the ways in which the caller may pay an order")
+    @Operation(summary = "List the payment methods that the caller may use for an order")
     @GetMapping("/api/orders/{id}/ways-to-pay")
-    OrderWays list(Caller caller, @PathVariable UUID id) {
+    OrderPaymentMethods list(Caller caller, @PathVariable UUID id) {
         var order = OrderAccess.asCustomer(orders, caller, id);
         var ways = offered.of(order, caller.groups());
-        var chosen = order.directPayment();
+        var chosen = order.offlinePayment();
         boolean needsAccount =
-                ways.contains(WayToPay.TRANSFER)
-                        || (chosen != null && chosen.way() == WayToPay.TRANSFER);
-        return new OrderWays(
+                ways.contains(PaymentMethod.TRANSFER)
+                        || (chosen != null && chosen.method() == PaymentMethod.TRANSFER);
+        return new OrderPaymentMethods(
                 ways.stream().map(this::withTime).toList(),
-                needsAccount ? settings.get().waysToPay().account() : null);
+                needsAccount ? settings.get().paymentMethods().account() : null);
     }
 
-    private OrderWay withTime(WayToPay way) {
-        return new OrderWay(
-                way, way == WayToPay.PROVIDER ? null : settings.get().waysToPay().timeFor(way));
+    private OrderPaymentMethod withTime(PaymentMethod way) {
+        return new OrderPaymentMethod(
+                way,
+                way == PaymentMethod.PROVIDER
+                        ? null
+                        : settings.get().paymentMethods().timeFor(way));
     }
 
     /// @param account present if a transfer is offered or was chosen
-    record OrderWays(List<OrderWay> ways, @Nullable BankAccount account) {}
+    @Schema(name = "OrderWays")
+    record OrderPaymentMethods(List<OrderPaymentMethod> ways, @Nullable BankAccount account) {}
 
     /// @param within the time to pay in this way; absent if the order's deadline stays
-    record OrderWay(WayToPay way, @Nullable Duration within) {}
+    @Schema(name = "OrderWay")
+    record OrderPaymentMethod(PaymentMethod way, @Nullable Duration within) {}
 }

@@ -4,7 +4,7 @@ import static com.winemall.order.orders.web.OrderProblem.refused;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.WayToPay;
+import com.winemall.contracts.PaymentMethod;
 import com.winemall.order.orders.CheckoutCommits;
 import com.winemall.order.orders.Orders;
 import com.winemall.order.orders.PayerListener;
@@ -18,8 +18,8 @@ import com.winemall.order.orders.core.PaymentProvider;
 import com.winemall.order.orders.core.PaymentProvider.NotDone;
 import com.winemall.order.orders.core.PaymentProvider.PaymentPage;
 import com.winemall.order.orders.core.PaymentToken;
+import com.winemall.order.orders.web.AvailablePaymentMethods;
 import com.winemall.order.orders.web.NewFulfilment;
-import com.winemall.order.orders.web.OfferedWays;
 import com.winemall.order.orders.web.OrderProblem;
 import com.winemall.order.orders.web.OrderView;
 import com.winemall.order.payments.PayOrderHandler;
@@ -57,7 +57,7 @@ import org.springframework.web.servlet.support.ServletUriComponentsBuilder;
 class PaymentController {
 
     private final Orders orders;
-    private final OfferedWays ways;
+    private final AvailablePaymentMethods methods;
     private final TermsVersions termsVersions;
     private final Supplier<OrderSettings> settings;
     private final PayOrderHandler paying;
@@ -68,7 +68,7 @@ class PaymentController {
 
     PaymentController(
             Orders orders,
-            OfferedWays ways,
+            AvailablePaymentMethods methods,
             TermsVersions termsVersions,
             Supplier<OrderSettings> settings,
             PayOrderHandler paying,
@@ -77,7 +77,7 @@ class PaymentController {
             CheckoutCommits checkouts,
             PayerListener payers) {
         this.orders = orders;
-        this.ways = ways;
+        this.methods = methods;
         this.termsVersions = termsVersions;
         this.settings = settings;
         this.paying = paying;
@@ -196,11 +196,13 @@ class PaymentController {
                     OrderProblem.PAYMENTS_NOT_SET_UP,
                     "The merchant has not set up a payment provider, so nothing was charged");
         }
-        // A sale cannot take away the shop's only way, so the order need not be read then.
-        if (!ways.ofShop(caller.groups()).equals(Set.of(WayToPay.PROVIDER))) {
+        // A sale cannot take away the shop's only payment method, so the order need not be read
+        // then.
+        if (!methods.ofShop(caller.groups()).equals(Set.of(PaymentMethod.PROVIDER))) {
             orders.find(new OrderId(id))
                     .filter(order -> order.customerId().equals(caller.id()))
-                    .ifPresent(order -> ways.require(WayToPay.PROVIDER, order, caller.groups()));
+                    .ifPresent(order ->
+                            methods.require(PaymentMethod.PROVIDER, order, caller.groups()));
         }
     }
 

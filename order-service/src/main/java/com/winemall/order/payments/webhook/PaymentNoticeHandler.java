@@ -68,14 +68,14 @@ class PaymentNoticeHandler {
             return true;
         }
         var approved = notice.approved();
-        boolean mayBePaidDirectly =
-                order.directPayment() != null && order.status() != OrderStatus.NOTPAYED;
+        boolean mayBePaidOffline =
+                order.offlinePayment() != null && order.status() != OrderStatus.NOTPAYED;
         // An approval tells nothing new if the customer's browser has come back and paid first.
-        if (approved != null && order.status() == OrderStatus.PREPARING && !mayBePaidDirectly) {
+        if (approved != null && order.status() == OrderStatus.PREPARING && !mayBePaidOffline) {
             return true;
         }
         payments.askNow(order.id(), clock.instant());
-        if (!order.awaitsPayment() || mayBePaidDirectly) {
+        if (!order.awaitsPayment() || mayBePaidOffline) {
             refunds.lookNow(order.id());
             return look(order);
         }
@@ -112,7 +112,7 @@ class PaymentNoticeHandler {
             // ended.
             case PayOrder.Outcome.Refusal refusal ->
                     refusal.order().status() == OrderStatus.PAYING
-                            && refusal.order().directPayment() == null;
+                            && refusal.order().offlinePayment() == null;
             default -> true;
         };
     }
@@ -126,7 +126,7 @@ class PaymentNoticeHandler {
         var found = provider.find(charge);
         if (found instanceof Intent intent) {
             disputes.update(order.id(), intent.disputes());
-            if ((payment != null && payment.isDirect())
+            if ((payment != null && payment.isOffline())
                     || (order.status().isEnded() && intent.money() == Money.CAPTURED)) {
                 return batches.change(order.id(), it -> settleLateCharge(it, intent)).orElseThrow();
             }

@@ -11,7 +11,7 @@ import com.winemall.order.sales.core.Offer;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.core.Share;
 import com.winemall.order.sales.web.AllocationStatus;
-import com.winemall.settings.OfferedWay;
+import com.winemall.settings.OfferedMethod;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// An allocation as staff see it. Its fields about a wine are those of the first item.
 ///
 /// @param message the merchant's words in its offers
-/// @param waysToPay absent for the shop's ways
+/// @param waysToPay absent for the shop's methods
 /// @param available the units that product-service has for the allocation; present only if they are
 ///   too few
 /// @param totals absent in lists
@@ -35,7 +35,7 @@ record AllocationView(
         Instant endsAt,
         Leftover leftover,
         @Nullable String message,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<OfferedWay> waysToPay,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<OfferedMethod> waysToPay,
         AllocationStatus status,
         @Nullable Integer available,
         @Nullable AllocationTotals totals,
@@ -60,7 +60,7 @@ record AllocationView(
                 plan.endsAt(),
                 first.leftover(),
                 plan.message(),
-                plan.waysToPay(),
+                plan.paymentMethods(),
                 statusOf(items.stream().map(AllocationItem::status).toList()),
                 first.available(),
                 first.totals(),

@@ -48,10 +48,10 @@ public final class BallotFile {
         var plan = first.plan;
         var terms = BallotTerms.of(wines.current());
         var round = terms.beacon();
-        var ways =
-                plan.waysToPay().stream()
+        var methods =
+                plan.paymentMethods().stream()
                         .filter(it -> it.groupIds().isEmpty())
-                        .map(it -> "\"" + it.way() + "\"");
+                        .map(it -> "\"" + it.method() + "\"");
         var beacon =
                 round == null
                         ? null
@@ -69,7 +69,7 @@ public final class BallotFile {
                         + value(
                                 "paymentSeconds",
                                 plan.timeToPay(first.context.timeToPay()).toSeconds())
-                        + value("waysToPay", array(ways))
+                        + value("waysToPay", array(methods))
                         + text("drawAt", terms.drawAt())
                         + text("endsAt", plan.endsAt())
                         + text("closedAt", first.now));

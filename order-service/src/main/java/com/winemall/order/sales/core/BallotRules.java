@@ -90,7 +90,7 @@ record BallotRules(LockedSale sale) implements AdmissionRules, WishPolicy {
                         || next.equals(sale.plan.adjustedTo(next).withQuantity(next.quantity()))
                 ? Optional.empty()
                 : Refusal.wrongStatus(
-                        "The ballot has opened: only the end, the payment window, the ways to pay and the quantity can change");
+                        "The ballot has opened: only the end, the payment window, the payment methods and the quantity can change");
     }
 
     /// A change that also asks for more units is repeated when they have come.

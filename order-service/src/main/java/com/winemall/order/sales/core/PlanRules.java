@@ -60,8 +60,8 @@ public record PlanRules(LockedSale sale) {
         if (next.endsAt().isBefore(sale.plan.endsAt())) {
             return Refusal.againstEntrants("endsAt", "The end can only become later");
         }
-        if (!next.hasAllWaysOf(sale.plan)) {
-            return Refusal.againstEntrants("waysToPay", "Ways to pay can only be added");
+        if (!next.hasAllMethodsOf(sale.plan)) {
+            return Refusal.againstEntrants("waysToPay", "Payment methods can only be added");
         }
         // A wine that still lacks its units has taken no entries.
         return sale.status == SaleStatus.OPEN && next.quantity() < sale.plan.quantity()

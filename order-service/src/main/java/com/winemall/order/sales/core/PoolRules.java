@@ -73,7 +73,7 @@ final class PoolRules implements AdmissionRules {
                         || next.equals(sale.plan.adjustedTo(next).withQuantity(next.quantity()))
                 ? Optional.empty()
                 : Refusal.wrongStatus(
-                        "Customers have seen the plan: only the end, the payment window, the ways to pay and the quantity can change");
+                        "Customers have seen the plan: only the end, the payment window, the payment methods and the quantity can change");
     }
 
     /// A change that also asks for more units is repeated when they have come, so that it has no

@@ -2,8 +2,9 @@ package com.winemall.order.sales.core;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.winemall.contracts.ProductId;
-import com.winemall.settings.OfferedWay;
+import com.winemall.settings.OfferedMethod;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -25,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 ///   absent for the shop's default, which a release or a ballot takes over when it opens
 /// @param message the merchant's words in the offers of an allocation. Only staff and the customers
 ///   on its list can read them
-/// @param waysToPay those of the shop's ways that its customers may use; empty for all of them
+/// @param paymentMethods those of the shop's methods that its customers may use; empty for all of
+///   them
 /// @param minimumBottles that a customer has to order from the whole offer; 0 for no minimum
 /// @param ballot absent unless it is one
 public record SalePlan(
@@ -42,7 +44,8 @@ public record SalePlan(
         @Nullable Duration paymentWindow,
         @JsonIgnore Safeguards safeguards,
         @JsonIgnore @Nullable String message,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<OfferedWay> waysToPay,
+        @JsonProperty("waysToPay") @JsonInclude(JsonInclude.Include.NON_EMPTY)
+                List<OfferedMethod> paymentMethods,
         @JsonIgnore int minimumBottles,
         @JsonIgnore @Nullable BallotTerms ballot) {
 
@@ -76,13 +79,15 @@ public record SalePlan(
         return productId.equals(other.productId) && Objects.equals(price, other.price);
     }
 
-    /// Returns whether each customer can pay in all the ways that the other plan allows them.
-    boolean hasAllWaysOf(SalePlan other) {
-        return waysToPay.isEmpty()
-                || (!other.waysToPay.isEmpty()
-                        && other.waysToPay.stream()
-                                .allMatch(way ->
-                                        waysToPay.stream().anyMatch(it -> it.includes(way))));
+    /// Returns whether each customer can use all the payment methods that the other plan allows
+    /// them.
+    boolean hasAllMethodsOf(SalePlan other) {
+        return paymentMethods.isEmpty()
+                || (!other.paymentMethods.isEmpty()
+                        && other.paymentMethods.stream()
+                                .allMatch(method ->
+                                        paymentMethods.stream()
+                                                .anyMatch(it -> it.includes(method))));
     }
 
     Duration timeToPay(Duration ofShop) {
@@ -104,14 +109,14 @@ public record SalePlan(
                 paymentWindow,
                 safeguards,
                 message,
-                waysToPay,
+                paymentMethods,
                 minimumBottles,
                 ballot);
     }
 
     /// Takes over those values of the other plan that can change while a release is open.
     SalePlan adjustedTo(SalePlan other) {
-        return with(quantity, price, other.endsAt, other.paymentWindow, other.waysToPay);
+        return with(quantity, price, other.endsAt, other.paymentWindow, other.paymentMethods);
     }
 
     /// Returns the plan of another item of the same offer.
@@ -131,7 +136,7 @@ public record SalePlan(
                 paymentWindow,
                 safeguards,
                 message,
-                waysToPay,
+                paymentMethods,
                 minimumBottles,
                 ballot);
     }
@@ -150,16 +155,16 @@ public record SalePlan(
     }
 
     public SalePlan withQuantity(int units) {
-        return with(units, price, endsAt, paymentWindow, waysToPay);
+        return with(units, price, endsAt, paymentWindow, paymentMethods);
     }
 
     public SalePlan pricedAt(long unitPrice) {
-        return with(quantity, unitPrice, endsAt, paymentWindow, waysToPay);
+        return with(quantity, unitPrice, endsAt, paymentWindow, paymentMethods);
     }
 
     /// Fills in the shop's payment window, unless the plan has its own.
     public SalePlan orPayableWithin(Duration ofShop) {
-        return paymentWindow == null ? with(quantity, price, endsAt, ofShop, waysToPay) : this;
+        return paymentWindow == null ? with(quantity, price, endsAt, ofShop, paymentMethods) : this;
     }
 
     private SalePlan with(
@@ -167,7 +172,7 @@ public record SalePlan(
             @Nullable Long nextPrice,
             Instant end,
             @Nullable Duration window,
-            List<OfferedWay> ways) {
+            List<OfferedMethod> methods) {
         return new SalePlan(
                 name,
                 productId,
@@ -182,7 +187,7 @@ public record SalePlan(
                 window,
                 safeguards,
                 message,
-                ways,
+                methods,
                 minimumBottles,
                 ballot);
     }

@@ -26,7 +26,7 @@ import com.winemall.order.sales.core.SaleRecords;
 import com.winemall.order.sales.core.SaleStatus;
 import com.winemall.order.sales.core.Shrinkage;
 import com.winemall.order.sales.core.Tier;
-import com.winemall.settings.OfferedWay;
+import com.winemall.settings.OfferedMethod;
 import com.winemall.starter.database.jdbc.SqlTable;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -47,7 +47,7 @@ import tools.jackson.databind.json.JsonMapper;
 class JdbcSales implements Sales {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
-    private static final TypeReference<List<OfferedWay>> WAYS = new TypeReference<>() {};
+    private static final TypeReference<List<OfferedMethod>> WAYS = new TypeReference<>() {};
     private static final TypeReference<List<Tier>> TIERS = new TypeReference<>() {};
 
     private static final SqlTable<Sale> TABLE =
@@ -84,7 +84,7 @@ class JdbcSales implements Sales {
                                     "payment_window_seconds",
                                     "bigint",
                                     it -> seconds(it.plan().paymentWindow())),
-                            column("ways_to_pay", "jsonb", it -> json(it.plan().waysToPay())),
+                            column("ways_to_pay", "jsonb", it -> json(it.plan().paymentMethods())),
                             column(
                                     "lottery_seconds",
                                     "bigint",

@@ -73,7 +73,7 @@ class ReviewCalls extends LeasedJob<Reviews.Due> {
             // The row becomes due again when the order is paid.
             return true;
         }
-        var answer = payment.isDirect() ? new CardFound(null) : provider.cardOf(payment.charge());
+        var answer = payment.isOffline() ? new CardFound(null) : provider.cardOf(payment.charge());
         if (answer instanceof CardFound(var fingerprint)) {
             reviews.noteCard(due, fingerprint);
             return true;

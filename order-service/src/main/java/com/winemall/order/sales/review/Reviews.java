@@ -29,7 +29,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
 /// The table `order_review`. Each change of a paid order of a reviewed release makes its row due
-/// for [ReviewCalls]. An order that awaits a direct payment counts as paid here, because it can
+/// for [ReviewCalls]. An order that awaits an offline payment counts as paid here, because it can
 /// leave the shop seconds after its money.
 @Repository
 class Reviews implements OrderBatchListener, PayerListener, RetentionPolicyProvider {
@@ -100,7 +100,7 @@ class Reviews implements OrderBatchListener, PayerListener, RetentionPolicyProvi
                         .filter(it ->
                                 isPaid(it.status())
                                         || isPaid(it.statusBefore())
-                                        || it.directPayment() != null)
+                                        || it.offlinePayment() != null)
                         .filter(this::isReviewed)
                         .toList();
         if (orders.isEmpty()) {
@@ -129,7 +129,7 @@ class Reviews implements OrderBatchListener, PayerListener, RetentionPolicyProvi
                         texts(orders, it -> Trait.addressOf(eventOf(it), addressOf(it))))
                 .param(
                         "paid",
-                        booleans(orders, it -> isPaid(it.status()) || it.awaitsDirectPayment()))
+                        booleans(orders, it -> isPaid(it.status()) || it.awaitsOfflinePayment()))
                 .param("now", utc(clock.instant()))
                 .update();
     }

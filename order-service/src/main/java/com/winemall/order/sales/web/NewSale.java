@@ -1,7 +1,7 @@
 package com.winemall.order.sales.web;
 
 import com.winemall.contracts.ProductId;
-import com.winemall.order.orders.web.WayForm;
+import com.winemall.order.orders.web.PaymentMethodForm;
 import com.winemall.order.sales.core.Beacon;
 import com.winemall.order.sales.core.Leftover;
 import com.winemall.order.sales.core.Offer;
@@ -52,7 +52,7 @@ record NewSale(
         @Nullable @Valid BallotForm ballot,
         @Nullable @Valid Leftover leftover,
         @Nullable @Size(max = SalePlan.MESSAGE_LENGTH_MAX) String message,
-        @Nullable List<@Valid @NotNull WayForm> waysToPay) {
+        @Nullable List<@Valid @NotNull PaymentMethodForm> waysToPay) {
 
     static final long PRICE_MAX = 1_000_000_000_000L;
     static final int ARRIVALS_MAX = 1_000_000;
@@ -200,7 +200,7 @@ record NewSale(
                 paymentWindow,
                 Objects.requireNonNullElse(safeguards, Safeguards.NONE),
                 message,
-                waysToPay == null ? List.of() : WayForm.offered("waysToPay", waysToPay),
+                waysToPay == null ? List.of() : PaymentMethodForm.offered("waysToPay", waysToPay),
                 Objects.requireNonNullElse(minimumBottles, 0),
                 ballot == null ? null : ballot.terms(beacon));
     }

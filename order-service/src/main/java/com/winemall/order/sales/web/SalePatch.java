@@ -1,7 +1,7 @@
 package com.winemall.order.sales.web;
 
 import com.winemall.contracts.ProductId;
-import com.winemall.order.orders.web.WayForm;
+import com.winemall.order.orders.web.PaymentMethodForm;
 import com.winemall.order.sales.core.Beacon;
 import com.winemall.order.sales.core.Offer;
 import com.winemall.order.sales.core.Safeguards;
@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 /// @param safeguards replace all earlier ones; empty for none
 /// @param ballot replaces all terms of a ballot
 /// @param message in the offers that an allocation sends from now on; empty for none
-/// @param waysToPay empty for the shop's ways
+/// @param waysToPay empty for the shop's methods
 @SuppressWarnings("NullableOptional") // null: unchanged
 @Schema(name = "EventChange")
 record SalePatch(
@@ -60,7 +60,7 @@ record SalePatch(
         @Nullable Optional<Safeguards> safeguards,
         @Nullable @Valid BallotForm ballot,
         @Nullable Optional<@Size(max = SalePlan.MESSAGE_LENGTH_MAX) String> message,
-        @Nullable Optional<List<@Valid @NotNull WayForm>> waysToPay)
+        @Nullable Optional<List<@Valid @NotNull PaymentMethodForm>> waysToPay)
         implements Patch {
 
     /// Returns the plan of each item that the offer is to have.
@@ -109,8 +109,8 @@ record SalePatch(
                 safeguards == null ? plan.safeguards() : safeguards.orElse(Safeguards.NONE),
                 message == null ? plan.message() : message.orElse(null),
                 waysToPay == null
-                        ? plan.waysToPay()
-                        : WayForm.offered("waysToPay", waysToPay.orElse(List.of())),
+                        ? plan.paymentMethods()
+                        : PaymentMethodForm.offered("waysToPay", waysToPay.orElse(List.of())),
                 minimumBottles == null ? plan.minimumBottles() : minimumBottles.orElse(0),
                 ballot == null ? plan.ballot() : ballot.terms(beacon));
     }

@@ -274,7 +274,7 @@ class SpreadsheetsIT {
                         "id",
                         order,
                         "2006-01-31T13:00:00Z");
-                // The audits of other tests would find an old reduction that is still due.
+                // The audits of other tests would find an old adjustment that is still due.
                 move(
                         "order_reduction set due_at = null, requested_at",
                         "order_id",

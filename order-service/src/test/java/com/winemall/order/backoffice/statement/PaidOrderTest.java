@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.ProductId;
-import com.winemall.contracts.WayToPay;
 import com.winemall.order.backoffice.statement.Booking.Kind;
-import com.winemall.order.backoffice.statement.PaidOrder.Reduced;
+import com.winemall.order.backoffice.statement.PaidOrder.Adjusted;
 import com.winemall.order.backoffice.statement.PaidOrder.Returned;
 import com.winemall.order.orders.core.Bill;
 import com.winemall.order.orders.core.LineItem;
@@ -21,14 +21,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// Each test gives an order as it is stored after its reductions. Wine A costs 300, and B 200.
+/// Each test gives an order as it is stored after its adjustments. Wine A costs 300, and B 200.
 class PaidOrderTest {
 
     private static final Instant AT = Instant.parse("2026-03-01T12:00:00Z");
 
     private boolean isEnded;
     private long keptForBox;
-    private final List<Reduced> reductions = new ArrayList<>();
+    private final List<Adjusted> adjustments = new ArrayList<>();
     private final List<Returned> returns = new ArrayList<>();
 
     @Test
@@ -263,7 +263,7 @@ class PaidOrderTest {
     }
 
     private void reduced(long amount, Bill before, Bill after) {
-        reductions.add(new Reduced(before, after, amount));
+        adjustments.add(new Adjusted(before, after, amount));
     }
 
     private void returned(Kind kind, long amount) {
@@ -284,8 +284,8 @@ class PaidOrderTest {
                 AT,
                 paid,
                 null,
-                WayToPay.PROVIDER,
-                reductions,
+                PaymentMethod.PROVIDER,
+                adjustments,
                 returns);
     }
 
@@ -303,7 +303,9 @@ class PaidOrderTest {
 
     private static String text(Booking.Line line) {
         var subject =
-                line.subject() instanceof Split.Wine wine ? wine.title().en() : line.subject();
+                line.subject() instanceof AmountBreakdown.Wine wine
+                        ? wine.title().en()
+                        : line.subject();
         return subject + " " + line.units() + " " + line.amount();
     }
 }

@@ -287,7 +287,7 @@ class WithdrawalIT {
         return status;
     }
 
-    /// Answers the last reduction. The audit of a later test would find one that is left open.
+    /// Answers the last adjustment. The audit of a later test would find one that is left open.
     private void settleStock(OrderId order) {
         long total = shop.get(order).number("total");
         shop.saga.settleStock(

@@ -12,7 +12,7 @@ import com.winemall.contracts.DeliveryPrice;
 import com.winemall.contracts.DeliveryRate;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
-import com.winemall.contracts.WayToPay;
+import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.order.orders.core.FulfilmentRules.Outcome;
@@ -102,8 +102,8 @@ class BoxRulesTest {
         assertThat(first.payment.refunded()).isEqualTo(3_000);
 
         second.cancelled().answered(new PaymentProvider.RefundDue(80_000));
-        assertThat(Owed.of(List.of(first.order, second.order)).values())
-                .map(Owed::amount)
+        assertThat(AmountOwed.of(List.of(first.order, second.order)).values())
+                .map(AmountOwed::amount)
                 .containsExactlyInAnyOrder(80_000L, 3_000L);
         first.cancelled();
 
@@ -201,7 +201,7 @@ class BoxRulesTest {
                         new OrderLine(StoredOrder.BAROLO, 1));
 
         first.cancelled().assertUnchanged();
-        first.then(it -> it.reductions().cancel(everything, BY_CUSTOMER)).assertUnchanged();
+        first.then(it -> it.adjustments().cancel(everything, BY_CUSTOMER)).assertUnchanged();
         second.cancelled();
         first.cancelled();
 
@@ -312,19 +312,19 @@ class BoxRulesTest {
         add(second, first);
         add(third, first);
         var choice =
-                new DirectPaymentRules.Choice(
-                        WayToPay.TRANSFER, Duration.ofDays(2), "1", null, null, null, null);
+                new OfflinePaymentRules.Choice(
+                        PaymentMethod.TRANSFER, Duration.ofDays(2), "1", null, null, null, null);
         var money =
-                new DirectPaymentRules.NewEntry(
+                new OfflinePaymentRules.NewEntry(
                         new UUID(9, 9),
                         MoneyEntry.Kind.RECEIVED,
                         MoneyEntry.Means.TRANSFER,
                         80_000,
                         "Mina");
-        second.then(it -> it.directPayment().choose(choice));
+        second.then(it -> it.offlinePayment().choose(choice));
         third.authorized();
 
-        second.then(it -> it.directPayment().record(money, false)).due();
+        second.then(it -> it.offlinePayment().record(money, false)).due();
         assertThat(second.order.status()).isEqualTo(OrderStatus.NOTPAYED);
         third.committed().answered(new PaymentProvider.Captured());
 

@@ -7,7 +7,7 @@ import com.winemall.contracts.DeliveryRate;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
-import com.winemall.order.orders.core.ReduceOrder.AmountFor;
+import com.winemall.order.orders.core.AdjustOrder.AmountFor;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -66,11 +66,11 @@ class BoxTest {
     @Test
     void equal_sums_count_towards_the_bound_of_the_search() {
         var units =
-                IntStream.range(0, 1_000).mapToObj(it -> new Selection(it, it, it, it)).toList();
+                IntStream.range(0, 1_000).mapToObj(it -> new UnitTotals(it, it, it, it)).toList();
 
         // A million pairs would have 1,999 different sums.
-        assertThat(Selection.combinations(Stream.of(units, units)))
-                .startsWith(Selection.NONE)
+        assertThat(UnitTotals.combinations(Stream.of(units, units)))
+                .startsWith(UnitTotals.NONE)
                 .hasSizeLessThan(1_010);
     }
 
@@ -84,7 +84,7 @@ class BoxTest {
         return new BoxMember(
                         new OrderId(new UUID(0, number)),
                         BoxMember.Stage.PAID,
-                        Basis.of(0, true).completedBy(bill),
+                        BillingBasis.of(0, true).completedBy(bill),
                         bill)
                 .without(units, units);
     }
@@ -95,7 +95,7 @@ class BoxTest {
         for (var step : steps) {
             var unit = List.of(new OrderLine(step.wine(), 1));
             var after =
-                    Difference.without(
+                    BillChange.without(
                                     box, step.order(), unit, step.isShopsFault() ? List.of() : unit)
                             .after();
             for (var member : box.members()) {
@@ -149,7 +149,7 @@ class BoxTest {
                                 new AmountFor.Delivery())
                         .get(random.nextInt(3));
         var basis =
-                Basis.of(random.nextLong(subtotal), false)
+                BillingBasis.of(random.nextLong(subtotal), false)
                         .completedBy(bill)
                         .plusGoodwill(random.nextBoolean() ? 0 : random.nextLong(9_000), subject);
         return new BoxMember(new OrderId(new UUID(0, number)), BoxMember.Stage.PAID, basis, bill);

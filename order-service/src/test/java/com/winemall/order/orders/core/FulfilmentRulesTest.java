@@ -317,11 +317,11 @@ class FulfilmentRulesTest {
     private static void refund(StoredOrder it, List<OrderLine> lines, Long amount) {
         it.then(locked ->
                 assertThat(
-                                locked.reductions()
+                                locked.adjustments()
                                         .refund(
-                                                new ReduceOrder(
+                                                new AdjustOrder(
                                                         lines, amount, "lost", null, false)))
-                        .isInstanceOf(ReduceOrder.Outcome.Reduced.class));
+                        .isInstanceOf(AdjustOrder.Outcome.Adjusted.class));
     }
 
     private static Outcome changeAddress(StoredOrder it, Fulfilment wanted, boolean byStaff) {

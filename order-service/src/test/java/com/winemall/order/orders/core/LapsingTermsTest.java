@@ -83,16 +83,16 @@ class LapsingTermsTest {
     @Test
     void an_amount_that_staff_have_refunded_stays_when_the_coupon_lapses() {
         var amount =
-                new ReduceOrder(
+                new AdjustOrder(
                         List.of(),
                         5_000L,
                         "label",
                         null,
                         false,
-                        new ReduceOrder.AmountFor.Wine(ALMAVIVA),
+                        new AdjustOrder.AmountFor.Wine(ALMAVIVA),
                         false,
                         null);
-        it.paid().then(locked -> locked.reductions().refund(amount));
+        it.paid().then(locked -> locked.adjustments().refund(amount));
 
         it.cancel(BY_CUSTOMER, BAROLO, 1);
 
@@ -106,7 +106,7 @@ class LapsingTermsTest {
                         .paid();
         assertThat(quote(barely, ALMAVIVA)).isEqualTo(new Quote(0, 217_000, 14_000, 0, 73_000));
         assertThat(barely.cancel(BY_CUSTOMER, ALMAVIVA, 1))
-                .isInstanceOf(ReduceOrder.Outcome.NotPossible.class);
+                .isInstanceOf(AdjustOrder.Outcome.NotPossible.class);
         barely.assertUnchanged();
 
         barely.then(locked -> locked.fulfilment().ship(PARCEL));
@@ -120,7 +120,7 @@ class LapsingTermsTest {
 
     private static Quote quote(StoredOrder order, ProductId wine) {
         return order.change(locked ->
-                        locked.reductions()
+                        locked.adjustments()
                                 .quoteForCustomer(
                                         List.of(new OrderLine(wine, 1)), ReturnReason.CHANGED_MIND))
                 .orElseThrow();

@@ -221,13 +221,13 @@ class LockedOrderTest {
     @Test
     void an_order_can_be_cancelled_once_until_it_is_sent_or_collected() {
         for (var it : List.of(anOrder(), anOrder().accepted(), anOrder().paid(), ready())) {
-            assertThat(cancel(it)).isInstanceOf(Cancelled.Done.class);
-            assertThat(cancel(it)).isInstanceOf(Cancelled.Already.class);
+            assertThat(cancel(it)).isInstanceOf(CancellationOutcome.Done.class);
+            assertThat(cancel(it)).isInstanceOf(CancellationOutcome.Already.class);
             it.assertUnchanged();
         }
         for (var it :
                 List.of(anOrder().paying(), anOrder().delivered(), anOrder().accepted().due())) {
-            assertThat(cancel(it)).isInstanceOf(Cancelled.NotPossible.class);
+            assertThat(cancel(it)).isInstanceOf(CancellationOutcome.NotPossible.class);
             it.assertUnchanged();
         }
     }
@@ -285,7 +285,7 @@ class LockedOrderTest {
         return it.then(locked -> locked.batch().place(it.order)).event(OrderPlaced.class);
     }
 
-    private static Cancelled cancel(StoredOrder it) {
+    private static CancellationOutcome cancel(StoredOrder it) {
         return it.change(locked -> locked.cancel(BY_CUSTOMER));
     }
 
@@ -356,7 +356,7 @@ class LockedOrderTest {
         var oneBottle = List.of(new OrderLine(StoredOrder.BAROLO, 1));
 
         stored.cancelled().assertUnchanged();
-        stored.then(it -> it.reductions().cancel(oneBottle, StoredOrder.BY_CUSTOMER))
+        stored.then(it -> it.adjustments().cancel(oneBottle, StoredOrder.BY_CUSTOMER))
                 .assertUnchanged();
         stored.then(it -> it.cancel(new Order.Cancellation(CancelReason.OPERATOR, null)));
 

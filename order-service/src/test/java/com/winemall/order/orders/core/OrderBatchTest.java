@@ -8,7 +8,7 @@ import static com.winemall.order.orders.core.StoredOrder.TO_ADDRESS;
 import static com.winemall.order.orders.core.StoredOrder.day;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.winemall.contracts.WayToPay;
+import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.order.OrderEvent.OrderReduced;
 import com.winemall.contracts.order.OrderEvent.OrderUpdated;
 import com.winemall.contracts.order.OrderEvent.PaymentRequestRevised;
@@ -62,7 +62,7 @@ class OrderBatchTest {
                                 ID,
                                 stored.order.version(),
                                 StoredOrder.CUSTOMER,
-                                WayToPay.PROVIDER,
+                                PaymentMethod.PROVIDER,
                                 stored.order.total(),
                                 day(2),
                                 null,

@@ -17,8 +17,8 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderLine;
+import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.PricedLine;
-import com.winemall.contracts.WayToPay;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.order.Parcel;
 import com.winemall.contracts.outcome.OrderOutcome;
@@ -113,8 +113,8 @@ class PossibleOrdersTest {
                                 anOrder(Fulfilment.pickup(STORE.id())),
                                 anOrderOfAnEvent(WhenOutOfStock.RESERVE),
                                 onTrial,
-                                payingBy(WayToPay.AT_PICKUP, Fulfilment.pickup(STORE.id())),
-                                payingBy(WayToPay.TRANSFER, TO_ADDRESS)));
+                                payingBy(PaymentMethod.AT_PICKUP, Fulfilment.pickup(STORE.id())),
+                                payingBy(PaymentMethod.TRANSFER, TO_ADDRESS)));
         List<StoredOrder> found = new ArrayList<>();
         Set<List<Object>> seen = new HashSet<>();
         while (!open.isEmpty()) {
@@ -137,11 +137,11 @@ class PossibleOrdersTest {
         return found;
     }
 
-    private static StoredOrder payingBy(WayToPay way, Fulfilment wanted) {
+    private static StoredOrder payingBy(PaymentMethod method, Fulfilment wanted) {
         var choice =
-                new DirectPaymentRules.Choice(
-                        way, Duration.ofDays(3), "012345", null, null, null, null);
-        var it = anOrder(wanted).accepted().then(locked -> locked.directPayment().choose(choice));
+                new OfflinePaymentRules.Choice(
+                        method, Duration.ofDays(3), "012345", null, null, null, null);
+        var it = anOrder(wanted).accepted().then(locked -> locked.offlinePayment().choose(choice));
         var command = it.batch.commands().getLast();
         return it.then(locked ->
                 locked.extension()
@@ -151,14 +151,14 @@ class PossibleOrdersTest {
     /// Staff record too little, enough or too much, withdraw the first entry, or pay a refund.
     private static List<Consumer<LockedOrder>> moneySteps(StoredOrder it) {
         List<Consumer<LockedOrder>> steps = new ArrayList<>();
-        var id = new UUID(9, it.order.directPayment().entries().size());
+        var id = new UUID(9, it.order.offlinePayment().entries().size());
         for (long amount : List.of(1_000L, Math.max(1, it.order.moneyMissing()))) {
             var entry =
-                    new DirectPaymentRules.NewEntry(
+                    new OfflinePaymentRules.NewEntry(
                             id, MoneyEntry.Kind.RECEIVED, MoneyEntry.Means.CASH, amount, "Park");
-            steps.add(locked -> locked.directPayment().record(entry, true));
+            steps.add(locked -> locked.offlinePayment().record(entry, true));
         }
-        steps.add(locked -> locked.directPayment().withdraw(new UUID(9, 0), "Park"));
+        steps.add(locked -> locked.offlinePayment().withdraw(new UUID(9, 0), "Park"));
         var refund = lastRefund(it);
         if (refund != null) {
             steps.add(locked -> locked.refunds().settle(refund.id(), "In cash", "Park"));
@@ -170,7 +170,7 @@ class PossibleOrdersTest {
     /// provider only answer what they were asked.
     private static List<Consumer<LockedOrder>> steps(StoredOrder it) {
         List<Consumer<LockedOrder>> steps = new ArrayList<>(requests(it));
-        if (it.order.directPayment() == null) {
+        if (it.order.offlinePayment() == null) {
             steps.add(locked -> locked.payment().start(CARD));
         } else {
             steps.addAll(moneySteps(it));
@@ -193,7 +193,7 @@ class PossibleOrdersTest {
                             .answered(refund, new PaymentProvider.RefundFailed("card closed")));
         }
         if (it.payment != null
-                && !it.payment.isDirect()
+                && !it.payment.isOffline()
                 && it.payment.status() == PaymentStatus.CAPTURED) {
             var next =
                     it.disputes.isEmpty()
@@ -219,7 +219,7 @@ class PossibleOrdersTest {
         return List.of(
                 locked -> locked.cancel(BY_CUSTOMER),
                 locked -> locked.cancel(BY_STAFF),
-                locked -> locked.reductions().cancel(first, BY_CUSTOMER),
+                locked -> locked.adjustments().cancel(first, BY_CUSTOMER),
                 locked -> locked.fulfilment().choose(TO_ADDRESS),
                 locked -> locked.fulfilment().changeAddress(office.withNote("Ring twice"), true),
                 locked -> locked.fulfilment().pack(),
@@ -232,14 +232,15 @@ class PossibleOrdersTest {
                 locked -> locked.fulfilment().holdForReview(),
                 locked -> locked.fulfilment().endReview(),
                 locked ->
-                        locked.reductions()
-                                .refund(new ReduceOrder(first, null, "cork", "Sorry.", true)),
+                        locked.adjustments()
+                                .refund(new AdjustOrder(first, null, "cork", "Sorry.", true)),
                 locked ->
-                        locked.reductions().refund(new ReduceOrder(all, null, "lost", null, false)),
+                        locked.adjustments()
+                                .refund(new AdjustOrder(all, null, "lost", null, false)),
                 locked ->
-                        locked.reductions()
+                        locked.adjustments()
                                 .refund(
-                                        new ReduceOrder(
+                                        new AdjustOrder(
                                                 List.of(),
                                                 Math.max(1, it.order.total()),
                                                 "late",
@@ -349,12 +350,12 @@ class PossibleOrdersTest {
     }
 
     private static String money(Order order) {
-        var direct = order.directPayment();
-        if (direct == null) {
+        var offline = order.offlinePayment();
+        if (offline == null) {
             return null;
         }
         if (order.status() == OrderStatus.NOTPAYED) {
-            return direct.received() > 0 ? "a part" : "nothing";
+            return offline.received() > 0 ? "a part" : "nothing";
         }
         return "balance " + Long.signum(order.moneyBalance());
     }

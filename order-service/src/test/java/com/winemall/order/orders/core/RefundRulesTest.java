@@ -61,11 +61,11 @@ class RefundRulesTest {
     @Test
     void the_event_names_the_wines_that_are_refunded_and_those_that_stay() {
         var wanted =
-                new ReduceOrder(
+                new AdjustOrder(
                         List.of(new OrderLine(StoredOrder.ALMAVIVA, 1)), null, "cork", null, false);
         var asked =
                 it.delivered()
-                        .then(locked -> locked.reductions().refund(wanted))
+                        .then(locked -> locked.adjustments().refund(wanted))
                         .batch
                         .refundCalls()
                         .getFirst();
@@ -138,9 +138,9 @@ class RefundRulesTest {
     }
 
     private OrderRefunded refunded(long amount) {
-        var wanted = new ReduceOrder(List.of(), amount, "goodwill", null, false);
+        var wanted = new AdjustOrder(List.of(), amount, "goodwill", null, false);
         var asked =
-                it.then(locked -> locked.reductions().refund(wanted))
+                it.then(locked -> locked.adjustments().refund(wanted))
                         .batch
                         .refundCalls()
                         .getFirst();

@@ -55,9 +55,9 @@ class RepairRulesTest {
         var it = inDoubt(anOrder().paid(), true);
 
         assertThat(ship(it)).isEqualTo(new OnHold(FulfilmentHold.IN_DOUBT));
-        assertThat(it.refund(BAROLO, 1, true)).isInstanceOf(ReduceOrder.Outcome.NotPossible.class);
+        assertThat(it.refund(BAROLO, 1, true)).isInstanceOf(AdjustOrder.Outcome.NotPossible.class);
         assertThat(it.cancel(BY_CUSTOMER, BAROLO, 1))
-                .isInstanceOf(ReduceOrder.Outcome.NotPossible.class);
+                .isInstanceOf(AdjustOrder.Outcome.NotPossible.class);
         assertThat(ship(inDoubt(it, false))).isInstanceOf(Done.class);
     }
 

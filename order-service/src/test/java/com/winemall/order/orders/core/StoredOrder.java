@@ -86,7 +86,7 @@ public final class StoredOrder {
     /// Of the last change.
     OrderBatch batch;
 
-    final Map<ReductionId, Reduction> reductions = new LinkedHashMap<>();
+    final Map<AdjustmentId, Adjustment> adjustments = new LinkedHashMap<>();
     final Map<UUID, Refund> refunds = new LinkedHashMap<>();
     final Map<String, OrderDispute> disputes = new LinkedHashMap<>();
     final Map<UUID, Withdrawal> withdrawals = new LinkedHashMap<>();
@@ -209,7 +209,7 @@ public final class StoredOrder {
         copy.payment = payment;
         copy.extension = extension;
         copy.ids = ids;
-        copy.reductions.putAll(reductions);
+        copy.adjustments.putAll(adjustments);
         copy.refunds.putAll(refunds);
         copy.disputes.putAll(disputes);
         copy.withdrawals.putAll(withdrawals);
@@ -242,7 +242,7 @@ public final class StoredOrder {
                                         .flatMap(it -> Stream.ofNullable(it.payment))
                                         .toList(),
                         _ -> Stream.ofNullable(extension).toList(),
-                        _ -> reductions.values(),
+                        _ -> adjustments.values(),
                         _ -> refunds.values(),
                         _ -> disputes.values(),
                         _ -> withdrawals.values(),
@@ -267,7 +267,7 @@ public final class StoredOrder {
         }
         batch.changedPayments().forEach(it -> stored(it.orderId()).payment = it);
         batch.changedExtensions().forEach(it -> extension = it);
-        batch.changedReductions().forEach(it -> stored(it.orderId()).reductions.put(it.id(), it));
+        batch.changedAdjustments().forEach(it -> stored(it.orderId()).adjustments.put(it.id(), it));
         batch.changedRefunds().forEach(it -> stored(it.orderId()).refunds.put(it.id(), it));
         batch.changedDisputes().forEach(it -> disputes.put(it.dispute().id(), it));
         batch.changedWithdrawals().forEach(it -> withdrawals.put(it.id(), it));
@@ -340,15 +340,15 @@ public final class StoredOrder {
         return then(it -> it.disputes().update(List.of(dispute)));
     }
 
-    ReduceOrder.Outcome cancel(Order.Cancellation why, ProductId wine, int quantity) {
-        return change(it -> it.reductions().cancel(List.of(new OrderLine(wine, quantity)), why));
+    AdjustOrder.Outcome cancel(Order.Cancellation why, ProductId wine, int quantity) {
+        return change(it -> it.adjustments().cancel(List.of(new OrderLine(wine, quantity)), why));
     }
 
-    ReduceOrder.Outcome refund(ProductId wine, int quantity, boolean restock) {
+    AdjustOrder.Outcome refund(ProductId wine, int quantity, boolean restock) {
         var wanted =
-                new ReduceOrder(
+                new AdjustOrder(
                         List.of(new OrderLine(wine, quantity)), null, "cork", "Sorry.", restock);
-        return change(it -> it.reductions().refund(wanted));
+        return change(it -> it.adjustments().refund(wanted));
     }
 
     /// Returns the id of the withdrawal.
@@ -391,7 +391,7 @@ public final class StoredOrder {
                                 batch.changedOrders(),
                                 batch.changedPayments(),
                                 batch.changedExtensions(),
-                                batch.changedReductions(),
+                                batch.changedAdjustments(),
                                 batch.changedRefunds(),
                                 batch.changedDisputes(),
                                 batch.changedWithdrawals(),

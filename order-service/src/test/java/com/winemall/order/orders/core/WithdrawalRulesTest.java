@@ -77,8 +77,8 @@ class WithdrawalRulesTest {
     void a_corked_bottle_can_be_refunded_beside_one_that_is_given_back() {
         var withdrawal = it.announce(BAROLO, 2);
 
-        assertThat(refundOthers(2)).isInstanceOf(ReduceOrder.Outcome.TooMuch.class);
-        assertThat(refundOthers(1)).isInstanceOf(ReduceOrder.Outcome.Reduced.class);
+        assertThat(refundOthers(2)).isInstanceOf(AdjustOrder.Outcome.TooMuch.class);
+        assertThat(refundOthers(1)).isInstanceOf(AdjustOrder.Outcome.Adjusted.class);
         it.receive(withdrawal, null, 0, true);
 
         assertThat(it.event(OrderReduced.class).left())
@@ -167,17 +167,17 @@ class WithdrawalRulesTest {
                         : locked.withdrawals().end(withdrawal));
     }
 
-    private ReduceOrder.Outcome refundOthers(int quantity) {
+    private AdjustOrder.Outcome refundOthers(int quantity) {
         var wanted =
-                new ReduceOrder(
+                new AdjustOrder(
                         List.of(new OrderLine(BAROLO, quantity)),
                         null,
                         "cork",
                         null,
                         false,
-                        new ReduceOrder.AmountFor.WholeOrder(),
+                        new AdjustOrder.AmountFor.WholeOrder(),
                         true,
                         null);
-        return it.change(locked -> locked.reductions().refund(wanted));
+        return it.change(locked -> locked.adjustments().refund(wanted));
     }
 }

@@ -4,7 +4,7 @@ import static com.winemall.order.payments.RememberingProvider.WON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.WayToPay;
+import com.winemall.contracts.PaymentMethod;
 import com.winemall.order.orders.core.Payment;
 import com.winemall.order.orders.core.PaymentMode;
 import com.winemall.order.orders.core.PaymentProvider.LedgerEntry;
@@ -100,11 +100,11 @@ class PaymentDifferenceTest {
     }
 
     @Test
-    void a_direct_payment_differs_only_if_the_provider_has_money_for_its_order_too() {
-        var direct = payment(PaymentStatus.CAPTURED, 0, AT, WayToPay.TRANSFER);
+    void an_offline_payment_differs_only_if_the_provider_has_money_for_its_order_too() {
+        var offline = payment(PaymentStatus.CAPTURED, 0, AT, PaymentMethod.TRANSFER);
 
-        assertThat(difference(direct, null)).isEmpty();
-        assertThat(difference(direct, entry(Money.CAPTURED, WON)))
+        assertThat(difference(offline, null)).isEmpty();
+        assertThat(difference(offline, entry(Money.CAPTURED, WON)))
                 .map(PaymentDifference::kind)
                 .contains(Kind.UNKNOWN_HERE);
     }
@@ -119,11 +119,14 @@ class PaymentDifferenceTest {
 
     private static Payment payment(
             PaymentStatus status, long refunded, @Nullable Instant capturedAt) {
-        return payment(status, refunded, capturedAt, WayToPay.PROVIDER);
+        return payment(status, refunded, capturedAt, PaymentMethod.PROVIDER);
     }
 
     private static Payment payment(
-            PaymentStatus status, long refunded, @Nullable Instant capturedAt, WayToPay way) {
+            PaymentStatus status,
+            long refunded,
+            @Nullable Instant capturedAt,
+            PaymentMethod method) {
         return new Payment(
                 ORDER,
                 100,
@@ -139,6 +142,6 @@ class PaymentDifferenceTest {
                 refunded,
                 null,
                 false,
-                way);
+                method);
     }
 }

@@ -11,9 +11,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
-import com.winemall.contracts.WayToPay;
 import com.winemall.contracts.order.QueueEvent;
 import com.winemall.contracts.order.QueueEvent.BallotWinReduced;
 import com.winemall.contracts.reply.AllotmentReply;
@@ -24,7 +24,7 @@ import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderOrigin;
 import com.winemall.order.orders.core.OrderStatus;
 import com.winemall.order.sales.core.Ballot.Step;
-import com.winemall.settings.OfferedWay;
+import com.winemall.settings.OfferedMethod;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -636,9 +636,9 @@ class BallotTest {
 
     @Test
     void from_the_first_entry_on_the_terms_change_only_in_the_entrants_favour() {
-        var online = OfferedWay.toAll(WayToPay.PROVIDER);
-        var forClub = new OfferedWay(WayToPay.AT_PICKUP, List.of(new UUID(4, 1)));
-        var forAll = OfferedWay.toAll(WayToPay.AT_PICKUP);
+        var online = OfferedMethod.toAll(PaymentMethod.PROVIDER);
+        var forClub = new OfferedMethod(PaymentMethod.AT_PICKUP, List.of(new UUID(4, 1)));
+        var forAll = OfferedMethod.toAll(PaymentMethod.AT_PICKUP);
         open(4);
         assertThat(replan(paidWithin(Duration.ofHours(3), online, forClub).withQuantity(3)))
                 .isEmpty();
@@ -726,7 +726,7 @@ class BallotTest {
                                 ID, people.get(3), 0, "Rare", END, false, DRAW, TITLE));
     }
 
-    private SalePlan paidWithin(Duration window, OfferedWay... ways) {
+    private SalePlan paidWithin(Duration window, OfferedMethod... ways) {
         var plan = offer.first().plan();
         return new SalePlan(
                 plan.name(),

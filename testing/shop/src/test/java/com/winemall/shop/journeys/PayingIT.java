@@ -204,7 +204,7 @@ class PayingIT extends Journey {
     }
 
     private Order orderToPayByTransfer(Wine wine) {
-        merchant.offerAllWaysToPay();
+        merchant.offerAllPaymentMethods();
         var shopper = shop.newShopper();
         var order = shopper.order(wine, 1);
         shopper.login().put(order.path() + "/way-to-pay", Map.of("way", "TRANSFER")).expect(200);

@@ -64,15 +64,15 @@ public final class CounterDemo extends Demo {
                         .expect(201)
                         .body();
         tillKey = key.get("key").asString();
-        var usualWays = get("/api/settings").at("/settings/waysToPay");
+        var usualMethods = get("/api/settings").at("/settings/waysToPay");
         try {
-            saveWays(withPickup(usualWays));
+            savePaymentMethods(withPickup(usualMethods));
             theRush();
             theTillSellsWhatOrdersHold();
             customersCollect();
             countEverything();
         } finally {
-            saveWays(usualWays);
+            savePaymentMethods(usualMethods);
             mall.delete("/api/keys/" + key.get("id").asString(), admin).expect(204);
         }
         return finish();
@@ -87,7 +87,7 @@ public final class CounterDemo extends Demo {
         return changed;
     }
 
-    private void saveWays(JsonNode ways) {
+    private void savePaymentMethods(JsonNode ways) {
         long version = get("/api/settings").at("/settings/version").asLong();
         mall.put("/api/settings/ways-to-pay", admin, Map.of("basedOn", version, "value", ways))
                 .expect(200);

@@ -1,8 +1,8 @@
 package com.winemall.order.backoffice.statement;
 
-import com.winemall.contracts.WayToPay;
+import com.winemall.contracts.PaymentMethod;
+import com.winemall.order.orders.core.Adjustment;
 import com.winemall.order.orders.core.Order;
-import com.winemall.order.orders.core.Reduction;
 import com.winemall.order.orders.core.ReturnedMoney;
 import com.winemall.order.orders.core.WithdrawnPayment;
 import java.time.Instant;
@@ -30,7 +30,7 @@ public final class SimulatedStatement {
                         payment.paidAt(),
                         payment.amount(),
                         null,
-                        payment.way(),
+                        payment.method(),
                         List.of(),
                         List.of(correction))
                 .bookings();
@@ -40,12 +40,12 @@ public final class SimulatedStatement {
             Order order,
             Instant paidAt,
             long paid,
-            List<Reduction> reductions,
+            List<Adjustment> adjustments,
             List<ReturnedMoney> ledger) {
         var reduced =
-                reductions.stream()
+                adjustments.stream()
                         .filter(it -> !it.requestedAt().isBefore(paidAt) || it.amount() > 0)
-                        .map(it -> new PaidOrder.Reduced(it.before(), it.after(), it.amount()))
+                        .map(it -> new PaidOrder.Adjusted(it.before(), it.after(), it.amount()))
                         .toList();
         var returned =
                 ledger.stream()
@@ -67,7 +67,7 @@ public final class SimulatedStatement {
                         paidAt,
                         paid,
                         null,
-                        WayToPay.PROVIDER,
+                        PaymentMethod.PROVIDER,
                         reduced,
                         returned)
                 .bookings();

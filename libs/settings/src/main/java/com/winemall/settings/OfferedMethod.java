@@ -1,0 +1,31 @@
+package com.winemall.settings;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonRootName;
+import com.winemall.contracts.CustomerGroupId;
+import com.winemall.contracts.PaymentMethod;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+
+/// A payment method that the shop or a sale has turned on.
+///
+/// @param groupIds the groups whose members may use it; empty for all customers
+@JsonRootName("OfferedWay")
+public record OfferedMethod(@JsonProperty("way") PaymentMethod method, List<UUID> groupIds) {
+
+    public static OfferedMethod toAll(PaymentMethod method) {
+        return new OfferedMethod(method, List.of());
+    }
+
+    /// Returns whether this is the same method as the other, for at least the same customers.
+    public boolean includes(OfferedMethod other) {
+        return method == other.method
+                && (groupIds.isEmpty()
+                        || (!other.groupIds.isEmpty() && groupIds.containsAll(other.groupIds)));
+    }
+
+    boolean admits(Set<CustomerGroupId> groups) {
+        return groupIds.isEmpty() || groups.stream().anyMatch(it -> groupIds.contains(it.value()));
+    }
+}

@@ -1,0 +1,90 @@
+package com.winemall.settings;
+
+import static com.winemall.contracts.PaymentMethod.AT_PICKUP;
+import static com.winemall.contracts.PaymentMethod.PROVIDER;
+import static com.winemall.contracts.PaymentMethod.TRANSFER;
+import static com.winemall.settings.OfferedMethod.toAll;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.winemall.contracts.CustomerGroupId;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+class PaymentMethodsTest {
+
+    private static final UUID CLUB = new UUID(0, 1);
+    private static final Set<CustomerGroupId> MEMBER = Set.of(new CustomerGroupId(CLUB));
+    private static final Duration DAY = Duration.ofDays(1);
+    private static final ShopSettings SHOP =
+            InitialSettings.of(Map.of())
+                    .with(new PickupOffer(true, DAY, List.of(), List.of()))
+                    .with(
+                            new PaymentMethods(
+                                    List.of(
+                                            toAll(PROVIDER),
+                                            toAll(AT_PICKUP),
+                                            new OfferedMethod(TRANSFER, List.of(CLUB))),
+                                    DAY,
+                                    DAY,
+                                    new BankAccount("Bank", "1", "Cellar")));
+
+    @Test
+    void a_way_that_is_limited_to_a_group_is_offered_only_to_its_members() {
+        assertThat(SHOP.paymentMethodsFor(Set.of(), List.of(), true))
+                .containsExactly(PROVIDER, AT_PICKUP);
+        assertThat(SHOP.paymentMethodsFor(MEMBER, List.of(), true))
+                .containsExactly(PROVIDER, AT_PICKUP, TRANSFER);
+    }
+
+    @Test
+    void a_way_that_cannot_work_is_not_offered() {
+        var withoutPickup = SHOP.with(new PickupOffer(false, DAY, List.of(), List.of()));
+
+        assertThat(withoutPickup.paymentMethodsFor(MEMBER, List.of(), false))
+                .containsExactly(TRANSFER);
+    }
+
+    @Test
+    void a_sale_narrows_the_ways_and_cannot_widen_them() {
+        var sale =
+                List.of(
+                        toAll(PROVIDER),
+                        new OfferedMethod(AT_PICKUP, List.of(CLUB)),
+                        toAll(TRANSFER));
+
+        assertThat(SHOP.paymentMethodsFor(Set.of(), sale, true)).containsExactly(PROVIDER);
+        assertThat(SHOP.paymentMethodsFor(MEMBER, sale, true))
+                .containsExactly(PROVIDER, AT_PICKUP, TRANSFER);
+    }
+
+    @Test
+    void a_sale_whose_only_way_is_gone_has_those_of_the_shop() {
+        assertThat(SHOP.paymentMethodsFor(Set.of(), List.of(toAll(PROVIDER)), false))
+                .containsExactly(AT_PICKUP);
+    }
+
+    @Test
+    void the_properties_offer_transfers_only_with_an_account() {
+        var properties =
+                new HashMap<>(Map.of("winemall.ways-to-pay.offered", "AT_PICKUP,TRANSFER"));
+        assertThatThrownBy(() -> InitialSettings.of(properties))
+                .hasRootCauseInstanceOf(InvalidSetting.class);
+
+        List.of("bank", "number", "holder")
+                .forEach(it -> properties.put("winemall.ways-to-pay.account." + it, it));
+
+        assertThat(InitialSettings.of(properties).paymentMethods())
+                .isEqualTo(
+                        new PaymentMethods(
+                                List.of(toAll(AT_PICKUP), toAll(TRANSFER)),
+                                Duration.ofDays(3),
+                                Duration.ofDays(2),
+                                new BankAccount("bank", "number", "holder")));
+    }
+}

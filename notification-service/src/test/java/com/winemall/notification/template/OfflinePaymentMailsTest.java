@@ -1,0 +1,176 @@
+package com.winemall.notification.template;
+
+import static com.winemall.notification.mail.SomeMails.DUE;
+import static com.winemall.notification.mail.SomeMails.ORDER;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.winemall.contracts.Language;
+import com.winemall.contracts.LocalizedText;
+import com.winemall.contracts.PaymentMethod;
+import com.winemall.contracts.order.TransferAccount;
+import com.winemall.notification.content.Amount;
+import com.winemall.notification.content.MailContent;
+import com.winemall.notification.content.OfferMail;
+import com.winemall.notification.content.OrderMail;
+import com.winemall.notification.mail.Mail;
+import com.winemall.notification.mail.SomeMails;
+import com.winemall.notification.mail.TestSettings;
+import com.winemall.settings.BankAccount;
+import com.winemall.settings.Languages;
+import com.winemall.settings.OfferedMethod;
+import com.winemall.settings.PaymentMethods;
+import com.winemall.settings.ShopSettings;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("slow")
+class OfflinePaymentMailsTest {
+
+    private static final Amount TOTAL = new Amount(90_000);
+    private static final ShopSettings SHOP =
+            TestSettings.KOREAN_SHOP.with(
+                    new PaymentMethods(
+                            List.of(OfferedMethod.toAll(PaymentMethod.TRANSFER)),
+                            Duration.ofDays(3),
+                            Duration.ofDays(2),
+                            new BankAccount("Hana", "987-654", "Cellar Ltd")));
+    private static final MustacheEmailWriter WRITER =
+            new MustacheEmailWriter(
+                    TestSettings.SHOP, () -> SHOP, TestLinks.of(TestSettings.with(Map.of())));
+
+    @Test
+    void the_mails_about_a_transfer_name_the_account_and_the_deadline_in_each_language() {
+        var instructions =
+                new OrderMail.PaymentInstructions(ORDER, true, TOTAL, DUE, null, null, null, null);
+        var reminder = new OrderMail.OfflinePaymentReminder(ORDER, true, DUE, null);
+
+        for (var language : Languages.all()) {
+            assertThat(WRITER.preview(instructions, language).text())
+                    .contains("Hana", "987-654", "Cellar Ltd", "2026");
+            assertThat(WRITER.preview(reminder, language).text()).contains("987-654", "2026");
+        }
+        assertThat(inEnglish(instructions)).contains("To pay: ₩90,000", "Reference: 0000 CAFE");
+    }
+
+    @Test
+    void the_instructions_for_the_counter_have_the_code_and_the_store_but_no_account() {
+        var instructions =
+                new OrderMail.PaymentInstructions(
+                        ORDER,
+                        false,
+                        TOTAL,
+                        DUE,
+                        "012345",
+                        LocalizedText.of("Haeundae"),
+                        LocalizedText.of("Busan"),
+                        LocalizedText.of("12-20"));
+
+        for (var language : Languages.all()) {
+            assertThat(WRITER.preview(instructions, language).text())
+                    .contains("012345", "Haeundae", "Busan", "12-20")
+                    .doesNotContain("987-654");
+        }
+    }
+
+    @Test
+    void an_unexpected_amount_says_who_owes_the_difference() {
+        var difference = new Amount(5_000);
+
+        assertThat(
+                        inEnglish(
+                                new OrderMail.MoneyRecorded(
+                                        ORDER, false, false, TOTAL, difference, null, null)))
+                .contains("We have received ₩90,000", "Still to pay: ₩5,000")
+                .doesNotContain("We owe");
+        assertThat(
+                        inEnglish(
+                                new OrderMail.MoneyRecorded(
+                                        ORDER, false, false, TOTAL, null, difference, null)))
+                .contains("We owe you: ₩5,000")
+                .doesNotContain("Still to pay", "placed the order again");
+        assertThat(
+                        inEnglish(
+                                new OrderMail.MoneyRecorded(
+                                        ORDER, false, false, TOTAL, null, null, ORDER)))
+                .contains("Its new number is " + ORDER.number());
+    }
+
+    @Test
+    void the_first_mail_asks_for_a_choice() {
+        assertThat(inEnglish(SomeMails.ACCEPTED))
+                .contains("Choose how to pay")
+                .doesNotContain("Pay now");
+    }
+
+    @Test
+    void the_reminder_leaves_a_day_and_does_not_follow_the_instructions_at_once() {
+        assertThat(
+                        Mail.Schedule.ofOfflinePaymentReminder(
+                                DUE, SHOP.zone(), DUE.minus(Duration.ofDays(3))))
+                .contains(new Mail.Schedule(DUE.minus(Duration.ofDays(1)), DUE));
+        assertThat(
+                        Mail.Schedule.ofOfflinePaymentReminder(
+                                DUE, SHOP.zone(), DUE.minus(Duration.ofHours(2))))
+                .isEmpty();
+    }
+
+    @Test
+    void a_revised_request_has_the_new_account_although_the_settings_still_have_the_old_one() {
+        var account = new TransferAccount("Woori", "111-222", "Cellar Ltd");
+        var moved =
+                new OrderMail.PaymentRequestRevised(
+                        ORDER, PaymentMethod.TRANSFER, TOTAL, DUE, null, account);
+        var dearer =
+                new OrderMail.PaymentRequestRevised(
+                        ORDER, PaymentMethod.TRANSFER, TOTAL, DUE, null, null);
+
+        for (var language : Languages.all()) {
+            assertThat(WRITER.preview(moved, language).text())
+                    .contains("111-222", "2026", "0000 CAFE")
+                    .doesNotContain("987-654");
+            assertThat(WRITER.preview(dearer, language).text()).contains("987-654", "2026");
+        }
+        assertThat(inEnglish(moved)).contains("Our bank account has changed", "To pay: ₩90,000");
+    }
+
+    @Test
+    void a_revised_request_names_no_account_for_other_ways_or_when_nothing_is_left_to_pay() {
+        assertThat(
+                        inEnglish(
+                                new OrderMail.PaymentRequestRevised(
+                                        ORDER,
+                                        PaymentMethod.AT_PICKUP,
+                                        TOTAL,
+                                        null,
+                                        "012345",
+                                        null)))
+                .contains("Pick-up code: 012345")
+                .doesNotContain("987-654", "Deadline");
+        assertThat(
+                        inEnglish(
+                                new OrderMail.PaymentRequestRevised(
+                                        ORDER, PaymentMethod.PROVIDER, TOTAL, DUE, null, null)))
+                .contains("pay on your order page")
+                .doesNotContain("987-654");
+        assertThat(
+                        inEnglish(
+                                new OrderMail.PaymentRequestRevised(
+                                        ORDER, PaymentMethod.TRANSFER, null, null, null, null)))
+                .contains("Nothing is left to pay")
+                .doesNotContain("987-654", "To pay:");
+    }
+
+    @Test
+    void the_mail_about_a_wine_that_is_called_off_asks_to_pay_for_the_others() {
+        assertThat(inEnglish(new OfferMail.SaleCalledOff("Noon", null, null, true)))
+                .contains("pay for the remaining wines")
+                .doesNotContain("do not need to do anything");
+    }
+
+    private static String inEnglish(MailContent content) {
+        return WRITER.preview(content, Language.ENGLISH).text();
+    }
+}

@@ -1,0 +1,66 @@
+package com.winemall.order.backoffice.workbooks;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.ProductId;
+import com.winemall.order.shop.Members;
+import com.winemall.order.shop.Members.Member;
+import com.winemall.order.shop.Skus;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The buyers and the merchant's numbers of wines that one request has looked up so far. Other
+/// services store them.
+public final class LookupCache {
+
+    private final Members members;
+    private final Skus skus;
+    private final String authorization;
+    private final boolean maySeeBuyers;
+
+    private final Map<CustomerId, Optional<Member>> buyers = new HashMap<>();
+    private final Map<ProductId, Optional<String>> numbers = new HashMap<>();
+
+    /// @param maySeeBuyers false for cellar staff, whom user-service tells nothing about members
+    LookupCache(Members members, Skus skus, String authorization, boolean maySeeBuyers) {
+        this.members = members;
+        this.skus = skus;
+        this.authorization = authorization;
+        this.maySeeBuyers = maySeeBuyers;
+    }
+
+    /// @throws ProblemException `SERVICE_UNAVAILABLE` if user-service does not answer
+    public void lookUpBuyers(Stream<CustomerId> ids) {
+        var missing = ids.filter(it -> maySeeBuyers && !buyers.containsKey(it)).distinct().toList();
+        var found = members.withIds(missing, authorization);
+        missing.forEach(it -> buyers.put(it, Optional.empty()));
+        found.forEach(it -> buyers.put(it.id(), Optional.of(it)));
+    }
+
+    /// @throws ProblemException `SERVICE_UNAVAILABLE` if product-service does not answer
+    public void lookUpSkus(Stream<ProductId> ids) {
+        var missing = ids.filter(it -> !numbers.containsKey(it)).distinct().toList();
+        var found = skus.of(missing, authorization);
+        missing.forEach(it -> numbers.put(it, Optional.ofNullable(found.get(it))));
+    }
+
+    /// Returns null for a former customer, and if the caller may not see buyers.
+    public @Nullable String name(CustomerId id) {
+        return buyers.getOrDefault(id, Optional.empty()).map(Member::name).orElse(null);
+    }
+
+    /// Returns null where [#name] does.
+    public @Nullable String email(CustomerId id) {
+        return buyers.getOrDefault(id, Optional.empty()).map(Member::email).orElse(null);
+    }
+
+    public @Nullable String sku(ProductId id) {
+        return numbers.getOrDefault(id, Optional.empty()).orElse(null);
+    }
+
+    boolean isFormerCustomer(CustomerId id) {
+        return buyers.containsKey(id) && name(id) == null;
+    }
+}

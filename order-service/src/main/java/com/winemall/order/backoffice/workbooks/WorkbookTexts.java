@@ -1,0 +1,59 @@
+package com.winemall.order.backoffice.workbooks;
+
+import com.winemall.contracts.CancelReason;
+import com.winemall.contracts.Language;
+import com.winemall.contracts.LocalizedText;
+import com.winemall.contracts.PaymentMethod;
+import com.winemall.order.orders.core.Fulfilment;
+import com.winemall.order.orders.core.FulfilmentHold;
+import com.winemall.order.orders.core.OrderStatus;
+import com.winemall.settings.Languages;
+import com.winemall.settings.Messages;
+import jakarta.servlet.http.HttpServletRequest;
+import org.springframework.http.HttpHeaders;
+
+/// The words of a workbook in the language of its reader.
+public record WorkbookTexts(Language language) {
+
+    private static final Messages TEXTS = Messages.named("workbooks");
+
+    /// A request without `Accept-Language` gets English, whatever the server's own language is.
+    static WorkbookTexts of(HttpServletRequest request) {
+        return new WorkbookTexts(
+                Languages.accepted(request.getHeader(HttpHeaders.ACCEPT_LANGUAGE)));
+    }
+
+    /// @param key of `messages/workbooks.properties`
+    public String of(String key) {
+        return TEXTS.get(language, key);
+    }
+
+    public String of(LocalizedText text) {
+        return text.in(language);
+    }
+
+    public String of(OrderStatus value) {
+        return of("status." + value.name());
+    }
+
+    public String of(CancelReason value) {
+        return of("reason." + value.name());
+    }
+
+    public String of(FulfilmentHold value) {
+        return of("hold." + value.name());
+    }
+
+    public String of(Fulfilment.Type value) {
+        return of("fulfilment." + value.name());
+    }
+
+    public String of(PaymentMethod value) {
+        return of("method." + value.name());
+    }
+
+    /// Returns the name of a row that has the cost of delivery in place of a wine.
+    public String delivery() {
+        return of("cell.delivery");
+    }
+}

@@ -1,0 +1,106 @@
+package com.winemall.order.orders.adjustment;
+
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlTable.column;
+import static com.winemall.starter.database.jdbc.SqlTimes.instant;
+import static com.winemall.starter.database.jdbc.SqlTimes.instantOrNull;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.OrderTable;
+import com.winemall.order.orders.core.Adjustment;
+import com.winemall.order.orders.core.AdjustmentId;
+import com.winemall.order.orders.core.Bill;
+import com.winemall.order.orders.core.LineItem;
+import com.winemall.starter.database.jdbc.SqlTable;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+import tools.jackson.databind.json.JsonMapper;
+
+/// The table `order_reduction`.
+@Repository
+class Adjustments implements OrderTable<Adjustment> {
+
+    private static final JsonMapper JSON = JsonMapper.shared();
+
+    private static final SqlTable<Adjustment> TABLE =
+            new SqlTable<>(
+                    "order_reduction",
+                    "id",
+                    List.of(
+                            column("id", "uuid", Adjustment::id),
+                            column("order_id", "uuid", Adjustment::orderId),
+                            column("order_version", "bigint", Adjustment::orderVersion),
+                            column("removed", "jsonb", it -> JSON.writeValueAsString(it.removed())),
+                            column(
+                                    "bill_before",
+                                    "jsonb",
+                                    it -> JSON.writeValueAsString(it.before())),
+                            column(
+                                    "bill_after",
+                                    "jsonb",
+                                    it -> JSON.writeValueAsString(it.after())),
+                            column("amount", "bigint", Adjustment::amount),
+                            column("retained", "bigint", Adjustment::retained),
+                            column("repriced", "bigint", Adjustment::repriced),
+                            column("reason", "text", Adjustment::reason),
+                            column("message", "text", Adjustment::message),
+                            column("requested_at", "timestamptz", Adjustment::requestedAt),
+                            column("stock_settled_at", "timestamptz", Adjustment::stockSettledAt),
+                            column("due_at", "timestamptz", Adjustment::dueAt)));
+
+    private final JdbcClient jdbc;
+
+    Adjustments(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    @Override
+    public List<Adjustment> of(Set<OrderId> orders) {
+        return jdbc.sql(
+                        "select %s from order_reduction where order_id = any(:ids::uuid[]) order by id"
+                                .formatted(TABLE.names()))
+                .param("ids", texts(orders, OrderId::value))
+                .query(Adjustments::adjustment)
+                .list();
+    }
+
+    @Override
+    public void store(List<Adjustment> rows) {
+        TABLE.store(jdbc, rows);
+    }
+
+    /// The orders of adjustments that are due.
+    Set<OrderId> dueOrders(Instant now, int max) {
+        return jdbc.sql(
+                        "select order_id from order_reduction where due_at <= :now order by due_at limit :max")
+                .param("now", utc(now))
+                .param("max", max)
+                .query((row, _) -> new OrderId(row.getObject("order_id", UUID.class)))
+                .set();
+    }
+
+    private static Adjustment adjustment(ResultSet row, int number) throws SQLException {
+        return new Adjustment(
+                new AdjustmentId(row.getObject("id", UUID.class)),
+                new OrderId(row.getObject("order_id", UUID.class)),
+                row.getLong("order_version"),
+                List.of(JSON.readValue(row.getString("removed"), LineItem[].class)),
+                JSON.readValue(row.getString("bill_before"), Bill.class),
+                JSON.readValue(row.getString("bill_after"), Bill.class),
+                row.getLong("amount"),
+                row.getLong("retained"),
+                row.getLong("repriced"),
+                row.getString("reason"),
+                row.getString("message"),
+                instant(row, "requested_at"),
+                instantOrNull(row, "stock_settled_at"),
+                instantOrNull(row, "due_at"));
+    }
+}

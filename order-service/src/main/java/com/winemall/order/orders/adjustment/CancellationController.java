@@ -1,0 +1,147 @@
+package com.winemall.order.orders.adjustment;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.CancelOrderHandler;
+import com.winemall.order.orders.OrderBatches;
+import com.winemall.order.orders.Orders;
+import com.winemall.order.orders.core.AdjustOrder.Outcome;
+import com.winemall.order.orders.core.CancellationOutcome;
+import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.OrderStatus;
+import com.winemall.order.orders.web.OrderProblem;
+import com.winemall.order.orders.web.OrderView;
+import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.CommonProblem;
+import com.winemall.starter.web.InvalidField;
+import com.winemall.starter.web.ProblemException;
+import com.winemall.starter.web.StrictBody;
+import com.winemall.starter.web.idempotency.Idempotency;
+import com.winemall.starter.web.idempotency.TakesIdempotencyKey;
+import com.winemall.tokens.Role;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Size;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/// Cancels an order, or some of its lines.
+@RestController
+@RequestMapping("/api/orders/{id}/cancellation")
+class CancellationController {
+
+    private final CancelOrderHandler cancelling;
+    private final OrderBatches batches;
+    private final Orders orders;
+    private final Idempotency idempotency;
+
+    CancellationController(
+            CancelOrderHandler cancelling,
+            OrderBatches batches,
+            Orders orders,
+            Idempotency idempotency) {
+        this.cancelling = cancelling;
+        this.batches = batches;
+        this.orders = orders;
+        this.idempotency = idempotency;
+    }
+
+    @Operation(summary = "Cancel an order, or some of its bottles")
+    @PostMapping
+    @TakesIdempotencyKey
+    @ApiResponse(
+            responseCode = "202",
+            content = @Content(schema = @Schema(implementation = OrderView.class)))
+    ResponseEntity<?> cancel(
+            Caller caller,
+            HttpServletRequest request,
+            @PathVariable UUID id,
+            @Valid @RequestBody(required = false) @Nullable Cancellation body) {
+        if (body == null || body.lines() == null) {
+            return cancelAll(caller, id, body == null ? new Cancellation(null, null, null) : body);
+        }
+        // The wait happens before the transaction, which would otherwise keep the order locked
+        // during it.
+        orders.find(new OrderId(id))
+                .filter(order ->
+                        order.status() == OrderStatus.PENDING
+                                || order.status() == OrderStatus.PAYING)
+                .ifPresent(cancelling::awaitPayment);
+        return idempotency.once(caller, request, body, () -> cancelLines(caller, id, body));
+    }
+
+    private ResponseEntity<?> cancelAll(Caller caller, UUID id, Cancellation body) {
+        var outcome =
+                cancelling.handle(new OrderId(id), mayCancel(caller), it -> body.of(it, caller));
+        return switch (outcome.orElseThrow(() -> OrderProblem.notFound(id))) {
+            case CancellationOutcome.Done(var order) -> accepted(caller, order);
+            case CancellationOutcome.Already(var order) -> accepted(caller, order);
+            case CancellationOutcome.NotPossible(var order, var detail) ->
+                    throw notCancellable(order, detail);
+        };
+    }
+
+    private ResponseEntity<?> cancelLines(Caller caller, UUID id, Cancellation body) {
+        var lines = RequestedLine.toOrderLines(body.lines());
+        var outcome =
+                batches.change(
+                        new OrderId(id),
+                        mayCancel(caller),
+                        it -> it.adjustments().cancel(lines, body.of(it.order(), caller)));
+        return switch (outcome.orElseThrow(() -> OrderProblem.notFound(id))) {
+            case Outcome.Adjusted(var order, _) -> accepted(caller, order);
+            case Outcome.Settled(var order) -> accepted(caller, order);
+            case Outcome.NotPossible(var order, var detail) -> throw notCancellable(order, detail);
+            case Outcome.TooMuch(var detail) ->
+                    throw new ProblemException(
+                            CommonProblem.INVALID_REQUEST,
+                            detail,
+                            Map.of("errors", List.of(new InvalidField("lines", detail))));
+        };
+    }
+
+    private static Predicate<Order> mayCancel(Caller caller) {
+        return order -> caller.has(Role.SUPPORT) || order.customerId().equals(caller.id());
+    }
+
+    private static ResponseEntity<?> accepted(Caller caller, Order order) {
+        return ResponseEntity.accepted().body(OrderView.of(order, caller));
+    }
+
+    private static ProblemException notCancellable(Order order, String detail) {
+        return OrderProblem.refused(OrderProblem.NOT_CANCELLABLE, detail, order);
+    }
+
+    /// @param reason only staff read it
+    /// @param message what staff write for the customer; it appears on the order's page and in the
+    ///   mail
+    /// @param lines all if absent
+    record Cancellation(
+            @Nullable @Size(max = 500) String reason,
+            @Nullable @Size(max = 500) String message,
+            @Nullable @Size(min = 1, max = RequestedLine.LINES_MAX)
+                    List<@NotNull @Valid RequestedLine> lines)
+            implements StrictBody {
+
+        Cancellation {
+            message = message == null || message.isBlank() ? null : message.strip();
+        }
+
+        Order.Cancellation of(Order order, Caller caller) {
+            return order.cancellationBy(caller.id(), reason, message);
+        }
+    }
+}

@@ -1,0 +1,190 @@
+package com.winemall.order.orders.adjustment;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.ProductId;
+import com.winemall.contracts.ReturnReason;
+import com.winemall.order.orders.OrderBatches;
+import com.winemall.order.orders.Orders;
+import com.winemall.order.orders.Refunds;
+import com.winemall.order.orders.core.AdjustOrder;
+import com.winemall.order.orders.core.AdjustOrder.AmountFor;
+import com.winemall.order.orders.core.AdjustOrder.Outcome;
+import com.winemall.order.orders.core.Adjustment;
+import com.winemall.order.orders.core.RefundState;
+import com.winemall.order.orders.web.OrderAccess;
+import com.winemall.order.orders.web.OrderProblem;
+import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.Problem;
+import com.winemall.starter.web.ProblemException;
+import com.winemall.starter.web.StrictBody;
+import com.winemall.starter.web.idempotency.Idempotency;
+import com.winemall.starter.web.idempotency.TakesIdempotencyKey;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.NotBlank;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Size;
+import java.net.URI;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+@RestController
+@RequestMapping("/api/orders/{id}/refunds")
+class RefundController {
+
+    private static final Problem NOT_REFUNDABLE =
+            new Problem("NOT_REFUNDABLE", 409, "The order cannot be refunded");
+    private static final Problem REFUND_TOO_LARGE =
+            new Problem("REFUND_TOO_LARGE", 422, "The refund is more than what is left");
+
+    private final OrderBatches batches;
+    private final Adjustments adjustments;
+    private final Refunds refunds;
+    private final Orders orders;
+    private final Idempotency idempotency;
+
+    RefundController(
+            OrderBatches batches,
+            Adjustments adjustments,
+            Refunds refunds,
+            Orders orders,
+            Idempotency idempotency) {
+        this.batches = batches;
+        this.adjustments = adjustments;
+        this.refunds = refunds;
+        this.orders = orders;
+        this.idempotency = idempotency;
+    }
+
+    @Operation(summary = "Refund bottles or an amount")
+    @PostMapping
+    @TakesIdempotencyKey
+    @ApiResponse(
+            responseCode = "201",
+            content = @Content(schema = @Schema(implementation = RefundView.class)))
+    ResponseEntity<?> refund(
+            Caller caller,
+            HttpServletRequest request,
+            @PathVariable UUID id,
+            @Valid @RequestBody NewRefund body) {
+        if (body.lines() == null && body.amount() == null) {
+            throw ProblemException.invalid("amount", "or lines are needed");
+        }
+        if (body.namesItsSubject() && body.amount() == null) {
+            throw ProblemException.invalid("amount", "is needed with forProductId and forDelivery");
+        }
+        if (body.forProductId() != null && Boolean.TRUE.equals(body.forDelivery())) {
+            throw ProblemException.invalid("forDelivery", "must be absent with forProductId");
+        }
+        return idempotency.once(caller, request, body, () -> refund(caller, id, body));
+    }
+
+    private ResponseEntity<?> refund(Caller caller, UUID id, NewRefund body) {
+        var wanted =
+                new AdjustOrder(
+                        RequestedLine.toOrderLines(body.lines()),
+                        body.amount(),
+                        body.reason().strip(),
+                        body.message() == null || body.message().isBlank() ? null : body.message(),
+                        body.restock(),
+                        body.amountFor(),
+                        Boolean.TRUE.equals(body.besideWithdrawals()),
+                        body.returnReason());
+        var outcome = batches.change(new OrderId(id), it -> it.adjustments().refund(wanted));
+        return switch (outcome.orElseThrow(() -> OrderProblem.notFound(id))) {
+            case Outcome.Adjusted(_, var adjustment) ->
+                    ResponseEntity.created(URI.create("/api/orders/" + id + "/refunds"))
+                            .body(viewOf(new OrderId(id), adjustment, caller));
+            case Outcome.NotPossible(var order, var detail) ->
+                    throw OrderProblem.refused(NOT_REFUNDABLE, detail, order);
+            case Outcome.TooMuch(var detail) ->
+                    throw new ProblemException(REFUND_TOO_LARGE, detail);
+
+            case Outcome.Settled(var order) ->
+                    throw new IllegalStateException(order.id() + " was refunded without a refund");
+        };
+    }
+
+    private RefundView viewOf(OrderId order, Adjustment adjustment, Caller caller) {
+        return refunds.of(Set.of(order)).stream()
+                .filter(refund -> refund.id().equals(adjustment.id().value()))
+                .findAny()
+                .map(refund -> RefundView.of(refund, adjustment, caller))
+                .orElseGet(() -> RefundView.withoutMoney(adjustment));
+    }
+
+    /// The refunds of an order, for its customer and for staff.
+    ///
+    /// @param all whether to include the refund of the money that was left when the order ended
+    @Operation(summary = "List the refunds of an order")
+    @GetMapping
+    List<RefundView> refunds(
+            Caller caller,
+            @PathVariable UUID id,
+            @RequestParam(defaultValue = "false") boolean all) {
+        var order = OrderAccess.asCustomerOrStaff(orders, caller, id);
+        var reduced =
+                adjustments.of(Set.of(order.id())).stream()
+                        .collect(Collectors.toMap(it -> it.id().value(), it -> it));
+        return refunds.of(Set.of(order.id())).stream()
+                // An order that has ended without its money has nothing to refund.
+                .filter(refund ->
+                        reduced.containsKey(refund.id())
+                                || (all && refund.state() != RefundState.SET_OFF))
+                .map(refund -> RefundView.of(refund, reduced.get(refund.id()), caller))
+                .toList();
+    }
+
+    /// @param amount in minor units; without it, what the lines cost
+    /// @param reason for colleagues
+    /// @param message for the customer, on the order's page and in the mail
+    /// @param forProductId the wine whose price the amount lowers; without it and `forDelivery`,
+    ///   the amount is spread over all wines
+    /// @param forDelivery true if the amount lowers the delivery cost
+    /// @param besideWithdrawals true if the lines are other bottles than those that the customer is
+    ///   giving back
+    /// @param returnReason for all lines; without it, bottles that are given back have the
+    ///   customer's reason, and others are the shop's fault
+    record NewRefund(
+            @Nullable @Size(min = 1, max = RequestedLine.LINES_MAX)
+                    List<@NotNull @Valid RequestedLine> lines,
+            @Nullable @Min(1) Long amount,
+            @NotBlank @Size(max = 500) String reason,
+            @Nullable @Size(max = 500) String message,
+            @NotNull Boolean restock,
+            @Nullable UUID forProductId,
+            @Nullable Boolean forDelivery,
+            @Nullable Boolean besideWithdrawals,
+            @Nullable ReturnReason returnReason)
+            implements StrictBody {
+
+        boolean namesItsSubject() {
+            return !(amountFor() instanceof AmountFor.WholeOrder);
+        }
+
+        AmountFor amountFor() {
+            if (forProductId != null) {
+                return new AmountFor.Wine(new ProductId(forProductId));
+            }
+            return Boolean.TRUE.equals(forDelivery)
+                    ? new AmountFor.Delivery()
+                    : new AmountFor.WholeOrder();
+        }
+    }
+}

@@ -1,0 +1,96 @@
+package com.winemall.order.orders.adjustment;
+
+import com.winemall.contracts.ProductId;
+import com.winemall.order.orders.core.Adjustment;
+import com.winemall.order.orders.core.Refund;
+import com.winemall.order.orders.core.RefundState;
+import com.winemall.starter.web.Caller;
+import io.swagger.v3.oas.annotations.media.Schema;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/// A refund in answers.
+///
+/// @param amount in minor units
+/// @param delivery the part of the amount that is for the delivery; absent if there is none
+/// @param state why it is PENDING, or how it was REFUNDED
+/// @param settlement how staff paid it
+/// @param reason only for staff
+public record RefundView(
+        UUID id,
+        long amount,
+        @Nullable Long delivery,
+        Status status,
+        RefundState state,
+        @Nullable String settlement,
+        @Nullable String reason,
+        @Nullable String message,
+        List<LineView> lines,
+        Instant requestedAt,
+        @Nullable Instant refundedAt) {
+
+    /// Shows an adjustment with the amount 0. There is nothing to pay back, so it counts as
+    /// refunded.
+    ///
+    /// @throws IllegalStateException if it has another amount
+    static RefundView withoutMoney(Adjustment adjustment) {
+        if (adjustment.amount() != 0) {
+            throw new IllegalStateException(
+                    "reduction " + adjustment.id() + " has an amount, but no refund");
+        }
+        return new RefundView(
+                adjustment.id().value(),
+                adjustment.amount(),
+                deliveryOf(adjustment),
+                Status.REFUNDED,
+                RefundState.REFUNDED,
+                null,
+                adjustment.reason(),
+                adjustment.message(),
+                linesOf(adjustment),
+                adjustment.requestedAt(),
+                null);
+    }
+
+    /// @param adjustment null if it is the refund of an order that has ended
+    public static RefundView of(Refund refund, @Nullable Adjustment adjustment, Caller reader) {
+        boolean isPaid = refund.state().isPaid();
+        return new RefundView(
+                refund.id(),
+                refund.amount(),
+                deliveryOf(adjustment),
+                isPaid ? Status.REFUNDED : Status.PENDING,
+                refund.state(),
+                refund.settlement(),
+                adjustment != null && reader.isStaff() ? adjustment.reason() : null,
+                adjustment == null ? null : adjustment.message(),
+                adjustment == null ? List.of() : linesOf(adjustment),
+                refund.requestedAt(),
+                isPaid ? refund.since() : null);
+    }
+
+    private static @Nullable Long deliveryOf(@Nullable Adjustment adjustment) {
+        return adjustment == null || adjustment.delivery() == 0 ? null : adjustment.delivery();
+    }
+
+    private static List<LineView> linesOf(Adjustment adjustment) {
+        return adjustment.removed().stream()
+                .map(line ->
+                        new LineView(
+                                line.productId(),
+                                line.title() == null ? null : line.title().en(),
+                                line.quantity()))
+                .toList();
+    }
+
+    public enum Status {
+        /// The customer does not have the money yet.
+        PENDING,
+        REFUNDED
+    }
+
+    @Schema(name = "RefundLine")
+    public record LineView(ProductId productId, @Nullable String name, int quantity) {}
+}

@@ -1,0 +1,116 @@
+package com.winemall.order.orders.adjustment;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.OrderLine;
+import com.winemall.contracts.ProductId;
+import com.winemall.order.orders.OrderBatches;
+import com.winemall.order.orders.Orders;
+import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.ReplacementRules.Outcome;
+import com.winemall.order.orders.web.OrderProblem;
+import com.winemall.order.orders.web.OrderView;
+import com.winemall.order.shop.UnclaimedStock;
+import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.Problem;
+import com.winemall.starter.web.ProblemException;
+import com.winemall.starter.web.StrictBody;
+import com.winemall.starter.web.idempotency.Idempotency;
+import com.winemall.starter.web.idempotency.TakesIdempotencyKey;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Size;
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+@RestController
+@RequestMapping("/api/orders/{id}/replacements")
+class ReplacementController {
+
+    private static final Problem NOT_REPLACEABLE =
+            new Problem("NOT_REPLACEABLE", 409, "The bottles cannot be replaced");
+    private static final Problem NO_STOCK_TO_REPLACE =
+            new Problem(
+                    "NO_STOCK_TO_REPLACE", 409, "There are too few bottles for the replacement");
+
+    private final UnclaimedStock stock;
+    private final OrderBatches batches;
+    private final Orders orders;
+    private final Idempotency idempotency;
+
+    ReplacementController(
+            UnclaimedStock stock, OrderBatches batches, Orders orders, Idempotency idempotency) {
+        this.stock = stock;
+        this.batches = batches;
+        this.orders = orders;
+        this.idempotency = idempotency;
+    }
+
+    /// The replacement is an order of its own, and is refused if the stock outside sales is too
+    /// small. The saga then reserves its bottles in the background.
+    @Operation(summary = "Send bottles of an order again at no charge")
+    @PostMapping
+    @TakesIdempotencyKey
+    @ApiResponse(
+            responseCode = "202",
+            content = @Content(schema = @Schema(implementation = OrderView.class)))
+    ResponseEntity<?> place(
+            Caller caller,
+            HttpServletRequest request,
+            @PathVariable UUID id,
+            @Valid @RequestBody NewReplacement body) {
+        var lines = RequestedLine.toOrderLines(body.lines());
+        var unclaimed = stock.of(lines.stream().map(OrderLine::productId).toList());
+        return idempotency.once(
+                caller,
+                request,
+                body,
+                () -> place(id, lines, new Order.Staff(caller.id(), caller.name()), unclaimed));
+    }
+
+    private ResponseEntity<?> place(
+            UUID id, List<OrderLine> lines, Order.Staff by, Map<ProductId, Integer> unclaimed) {
+        var outcome =
+                batches.change(
+                        new OrderId(id), it -> it.replacements().place(lines, by, unclaimed));
+        return switch (outcome.orElseThrow(() -> OrderProblem.notFound(id))) {
+            case Outcome.Placed(var replacement) ->
+                    ResponseEntity.accepted()
+                            .location(URI.create("/api/orders/" + replacement.id()))
+                            .body(OrderView.forStaff(replacement));
+            case Outcome.OutOfStock(var wine, int available) ->
+                    throw new ProblemException(
+                            NO_STOCK_TO_REPLACE,
+                            "If a sale has unsold bottles, lower its quantity first. Otherwise refund the bottles",
+                            Map.of("productId", wine, "available", available));
+            case Outcome.NotPossible(var order, var detail) ->
+                    throw OrderProblem.refused(NOT_REPLACEABLE, detail, order);
+        };
+    }
+
+    @Operation(summary = "List the replacements of an order")
+    @GetMapping
+    List<OrderView> replacements(@PathVariable UUID id) {
+        var order = orders.find(new OrderId(id)).orElseThrow(() -> OrderProblem.notFound(id));
+        return orders.replacementsOf(Set.of(order.id())).stream().map(OrderView::forStaff).toList();
+    }
+
+    record NewReplacement(
+            @NotNull @Size(min = 1, max = RequestedLine.LINES_MAX)
+                    List<@NotNull @Valid RequestedLine> lines)
+            implements StrictBody {}
+}

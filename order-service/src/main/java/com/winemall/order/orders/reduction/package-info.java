@@ -1,5 +1,0 @@
-/// Parts of orders that are cancelled, refunded or replaced while the order goes on with the rest.
-@NullMarked
-package com.winemall.order.orders.reduction;
-
-import org.jspecify.annotations.NullMarked;

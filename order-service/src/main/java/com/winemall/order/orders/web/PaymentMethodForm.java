@@ -1,0 +1,37 @@
+package com.winemall.order.orders.web;
+
+import com.winemall.contracts.PaymentMethod;
+import com.winemall.settings.OfferedMethod;
+import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.media.Schema;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Size;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/// An [OfferedMethod] in the request that saves the settings or the plan of a sale.
+///
+/// @param groupIds absent or empty for all customers
+@Schema(name = "WayForm")
+public record PaymentMethodForm(
+        @NotNull PaymentMethod way, @Nullable @Size(max = 50) List<@NotNull UUID> groupIds) {
+
+    /// @throws ProblemException if a method is named twice, or all methods are limited to groups
+    public static List<OfferedMethod> offered(String field, List<PaymentMethodForm> forms) {
+        var offered =
+                forms.stream()
+                        .map(it ->
+                                new OfferedMethod(
+                                        it.way, Objects.requireNonNullElse(it.groupIds, List.of())))
+                        .toList();
+        if (offered.stream().map(OfferedMethod::method).distinct().count() < offered.size()) {
+            throw ProblemException.invalid(field, "must name each payment method once");
+        }
+        if (!offered.isEmpty() && offered.stream().noneMatch(it -> it.groupIds().isEmpty())) {
+            throw ProblemException.invalid(field, "must have a payment method for all customers");
+        }
+        return offered;
+    }
+}

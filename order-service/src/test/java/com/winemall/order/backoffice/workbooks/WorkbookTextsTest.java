@@ -1,0 +1,26 @@
+package com.winemall.order.backoffice.workbooks;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.winemall.contracts.CancelReason;
+import com.winemall.contracts.Language;
+import com.winemall.order.orders.core.Fulfilment;
+import com.winemall.order.orders.core.FulfilmentHold;
+import com.winemall.order.orders.core.OrderStatus;
+import org.junit.jupiter.api.Test;
+
+class WorkbookTextsTest {
+
+    private final WorkbookTexts words = new WorkbookTexts(Language.ENGLISH);
+
+    @Test
+    void every_constant_that_a_workbook_shows_has_a_text() {
+        assertThat(ColumnHeading.values())
+                .extracting(it -> it.column(words))
+                .doesNotHaveDuplicates();
+        assertThat(OrderStatus.values()).noneMatch(it -> words.of(it).isBlank());
+        assertThat(CancelReason.values()).noneMatch(it -> words.of(it).isBlank());
+        assertThat(FulfilmentHold.values()).noneMatch(it -> words.of(it).isBlank());
+        assertThat(Fulfilment.Type.values()).noneMatch(it -> words.of(it).isBlank());
+    }
+}

@@ -1,0 +1,343 @@
+package com.winemall.order.sales;
+
+import static com.winemall.order.Concurrently.inBackground;
+import static com.winemall.order.sales.SalePlanJson.plan;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.winemall.audit.AuditRule;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.Topics;
+import com.winemall.contracts.order.OrderEvent.PaymentAuthorized;
+import com.winemall.contracts.product.ProductCommand.ExtendHold;
+import com.winemall.contracts.reply.ExtensionReply.HoldExtended;
+import com.winemall.order.Answer;
+import com.winemall.order.OrderServiceTest;
+import com.winemall.order.Shop;
+import com.winemall.order.payments.RememberingProvider;
+import com.winemall.spreadsheets.XlsxWriter;
+import com.winemall.starter.settings.SettingsReadModel;
+import com.winemall.test.TestClock;
+import com.winemall.test.TestTopic;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.poi.ss.usermodel.DataFormatter;
+import org.apache.poi.xssf.usermodel.XSSFWorkbook;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+@OrderServiceTest
+class PaymentMethodsIT {
+
+    private static final String ONLINE = "{\"way\":\"PROVIDER\"}";
+    private static final String AT_PICKUP = "{\"way\":\"AT_PICKUP\"}";
+    private static final String TRANSFER = "{\"way\":\"TRANSFER\"}";
+    private static final String TRANSFER_FOR_CLUB =
+            "{\"way\":\"TRANSFER\",\"groupIds\":[\"%s\"]}".formatted(new UUID(0, 1));
+
+    @Autowired private SettingsReadModel copy;
+    @Autowired private JdbcClient jdbc;
+    @Autowired private RememberingProvider provider;
+    @AutoClose private final Shop shop;
+
+    PaymentMethodsIT(@LocalServerPort int port) {
+        this.shop = new Shop(port);
+    }
+
+    /// Other tests rely on the values of the properties.
+    @AfterEach
+    void forget_all_changes() {
+        provider.setUp(true);
+        jdbc.sql("delete from settings_change").update();
+        copy.store("{\"version\":%d}".formatted(copy.get().version() + 1));
+        copy.refresh();
+    }
+
+    @Test
+    void a_shop_without_a_provider_needs_another_way_and_cannot_lose_it() {
+        provider.setUp(false);
+        assertThat(gaps()).contains("WAYS_TO_PAY");
+
+        offer(AT_PICKUP).expect(200);
+
+        assertThat(gaps()).doesNotContain("WAYS_TO_PAY");
+        offer(ONLINE).assertProblem(409, "NO_WAY_TO_PAY");
+        offer(TRANSFER_FOR_CLUB).expect(400);
+        offer(AT_PICKUP, AT_PICKUP).expect(400);
+        offer().expect(400);
+    }
+
+    @Test
+    void the_order_of_a_release_has_the_ways_of_that_release() {
+        offer(ONLINE, AT_PICKUP, TRANSFER).expect(200);
+        try (var merchant = new Merchant(shop.admin, jdbc)) {
+            var event = merchant.opened(plan().quantity(1));
+            var order =
+                    shop.customer
+                            .post("/api/events/" + event + "/entries", "{\"quantity\":1}")
+                            .expect(201)
+                            .orderId();
+
+            merchant.change(
+                            event,
+                            "{\"waysToPay\":[%s,%s]}".formatted(AT_PICKUP, TRANSFER_FOR_CLUB))
+                    .expect(200);
+
+            assertThat(shop.get(order, "/ways-to-pay").content())
+                    .isEqualTo("{\"ways\":[{\"way\":\"AT_PICKUP\",\"within\":\"PT72H\"}]}");
+            shop.customer.post(order, "payment-sessions").assertProblem(409, "WAY_NOT_OFFERED");
+            shop.customer.pay(order, "tok_ok").assertProblem(409, "WAY_NOT_OFFERED");
+            shop.newCustomer().get("/api/orders/" + order + "/ways-to-pay").expect(404);
+
+            merchant.change(event, "{\"waysToPay\":null}").expect(200);
+            assertThat(shop.get(order, "/ways-to-pay").at("ways")).hasSize(3);
+        }
+    }
+
+    @Test
+    void the_books_have_a_transfer_with_its_correction_and_its_refund() throws IOException {
+        var order = awaitingTransfer();
+        var slip = record(order, "RECEIVED", 7_900);
+        withdraw(order, slip);
+        pay(order, 80_000);
+        record(order, "GIVEN_BACK", 1_000);
+        var refund = shop.refund(shop.deliver(order), 5_000).text("id");
+        shop.admin
+                .post(
+                        "/api/payments/refunds/" + refund + "/settlement",
+                        "{\"settlement\":\"in cash\"}")
+                .expect(200);
+
+        assertThat(statementOf(order, "Payments and refunds", 1, 6, 11))
+                .containsExactly(
+                        "Payment|79,000|Bank transfer",
+                        "Refund paid by staff|-5,000|Bank transfer");
+        assertThat(statementOf(order, "Money recorded by staff", 1, 3, 4))
+                .containsExactly(
+                        "Received|Bank transfer|7,900",
+                        "Correction|Bank transfer|-7,900",
+                        "Received|Bank transfer|80,000",
+                        "Given back|Bank transfer|-1,000",
+                        "Refund|in cash|-5,000");
+        assertThat(
+                        shop.admin
+                                .with("Accept", "text/csv")
+                                .get("/api/orders?scope=all&q=" + order)
+                                .content())
+                .containsPattern("TRANSFER\"?,\"?79000");
+        assertThat(shop.brokenChecks()).noneMatch(it -> it.contains(order.toString()));
+    }
+
+    @Test
+    void a_withdrawn_payment_is_a_correction_and_leaves_no_refund_after_a_cancellation()
+            throws IOException {
+        var order = awaitingTransfer();
+        var slip = pay(order, Shop.TOTAL);
+        assertThat(spent()).isEqualTo(Shop.TOTAL);
+
+        withdraw(order, slip);
+
+        assertThat(shop.get(order).text("status")).isEqualTo("NOTPAYED");
+        assertThat(spent()).isZero();
+        assertThat(shop.brokenChecks()).noneMatch(it -> it.contains(order.toString()));
+        shop.customer.post(order, "cancellation").expect(202);
+        assertThat(shop.get(order, "/refunds?all=true").content()).isEqualTo("[]");
+        assertThat(statementOf(order, "Payments and refunds", 1, 6))
+                .containsExactly("Payment|79,000", "Correction|-79,000");
+        assertThat(shop.brokenChecks()).noneMatch(it -> it.contains(order.toString()));
+    }
+
+    @Test
+    void a_mistake_that_is_found_after_the_cancellation_is_a_correction_too() throws IOException {
+        var order = awaitingTransfer();
+        var slip = pay(order, Shop.TOTAL);
+        shop.customer.post(order, "cancellation").expect(202);
+
+        withdraw(order, slip);
+
+        assertThat(shop.get(order, "/refunds?all=true").content()).isEqualTo("[]");
+        assertThat(statementOf(order, "Payments and refunds", 1, 6))
+                .containsExactly("Payment|79,000", "Correction|-79,000");
+    }
+
+    @Test
+    void delivered_wine_whose_entry_was_withdrawn_is_sold_again_when_its_money_comes()
+            throws IOException {
+        var order = awaitingTransfer();
+        var slip = pay(order, Shop.TOTAL);
+        shop.deliver(order);
+
+        withdraw(order, slip);
+        assertThat(spent()).isZero();
+        shop.refund(order, 5_000);
+        record(order, "RECEIVED", 74_000);
+
+        assertThat(spent()).isEqualTo(74_000);
+        assertThat(statementOf(order, "Payments and refunds", 1, 6))
+                .containsExactly("Payment|79,000", "Correction|-79,000", "Payment|74,000");
+        assertThat(shop.brokenChecks()).noneMatch(it -> it.contains(order.toString()));
+    }
+
+    @Test
+    void a_charge_of_the_providers_window_after_a_transfer_is_refunded_and_listed(
+            @Autowired RememberingProvider provider) {
+        var order = awaitingTransfer();
+        pay(order, Shop.TOTAL);
+        provider.chargeLate(order, Shop.TOTAL);
+
+        shop.webhook("good", order + " tok_ok").expect(204);
+
+        await().untilAsserted(() -> {
+            var listed = shop.admin.get("/api/payments/second-payments").expect(200);
+            assertThat(listed.values("orderId")).contains(order.toString());
+            assertThat(listed.values("state")).containsOnly("REFUNDED");
+        });
+        assertThat(provider.booksOf(order).returned()).isEqualTo(Shop.TOTAL);
+        assertThat(spent()).isEqualTo(Shop.TOTAL);
+    }
+
+    @Test
+    void the_report_of_sales_has_a_row_for_each_way() {
+        var order = awaitingTransfer();
+        pay(order, Shop.TOTAL);
+        change("payment set captured_at = '2011-06-10Z' where order_id", order);
+
+        var report = shop.admin.get("/api/reports/sales?from=2011-06-01&until=2011-06-30");
+
+        assertThat(report.text("/ways/0/way")).isEqualTo("TRANSFER");
+        assertThat(report.number("/ways/0/figures/gross")).isEqualTo(Shop.TOTAL);
+    }
+
+    @Test
+    void the_audit_compares_a_transfer_with_the_entries_and_not_with_the_provider() {
+        var order = awaitingTransfer();
+        pay(order, Shop.TOTAL);
+        TestClock.RUNNING.advance(AuditRule.PAYMENT_MATCHES_PROVIDER.grace());
+        change("customer_order set money_balance = 1 where id", order);
+
+        var broken = shop.brokenChecks();
+
+        change("customer_order set money_balance = 0 where id", order);
+        assertThat(broken)
+                .filteredOn(it -> it.contains(order.toString()))
+                .singleElement()
+                .asString()
+                .contains(AuditRule.RECORDED_MONEY_MATCHES_PAYMENT.name());
+    }
+
+    @Test
+    void a_customer_who_has_chosen_a_transfer_still_sees_the_account_when_it_is_turned_off() {
+        var order = awaitingTransfer();
+
+        offer(ONLINE).expect(200);
+
+        assertThat(shop.get(order, "/ways-to-pay").text("/account/number")).isEqualTo("110-1");
+        pay(order, Shop.TOTAL);
+    }
+
+    private Answer offer(String... methods) {
+        return shop.admin.put(
+                "/api/settings/ways-to-pay",
+                """
+                {"basedOn":%d,"value":{"offered":[%s],"atPickupWithin":"P3D","transferWithin":"P2D",
+                 "account":{"bank":"Vine Bank","number":"110-1","holder":"Cellar"}}}
+                """
+                        .formatted(copy.get().version(), String.join(",", methods)));
+    }
+
+    private String gaps() {
+        return shop.admin.get("/api/opening").expect(200).at("gaps").toString();
+    }
+
+    private OrderId awaitingTransfer() {
+        offer(TRANSFER).expect(200);
+        var order = shop.accepted();
+        try (var commands = TestTopic.open(Topics.PRODUCT_COMMANDS);
+                var replies = TestTopic.open(Topics.ORDER_REPLIES)) {
+            var answer =
+                    inBackground(() ->
+                            shop.customer.put("/api/orders/" + order + "/way-to-pay", TRANSFER));
+            var asked =
+                    (ExtendHold)
+                            commands.await(it ->
+                                    it instanceof ExtendHold hold && hold.orderId().equals(order));
+            replies.send(new HoldExtended(asked.commandId(), order, asked.until()));
+            answer.join().expect(200);
+        }
+        return order;
+    }
+
+    private void withdraw(OrderId order, UUID entry) {
+        shop.admin.delete("/api/orders/" + order + "/money-entries/" + entry).expect(200);
+    }
+
+    private long spent() {
+        return shop.admin
+                .get("/api/customers/" + shop.customer.id() + "/spending")
+                .expect(200)
+                .number("spent");
+    }
+
+    private UUID pay(OrderId order, long amount) {
+        var recorded = inBackground(() -> record(order, "RECEIVED", amount));
+        shop.saga.await(order, PaymentAuthorized.class);
+        shop.saga.commitStock(order);
+        var entry = recorded.join();
+        shop.customer.awaitStatus(order, "PREPARING");
+        return entry;
+    }
+
+    private UUID record(OrderId order, String kind, long amount) {
+        var id = UUID.randomUUID();
+        var entry =
+                """
+                {"id":"%s","kind":"%s","means":"TRANSFER","amount":%d,"acceptDifference":true}
+                """
+                        .formatted(id, kind, amount);
+        shop.admin.post(order, "money-entries", entry).expect(200);
+        return id;
+    }
+
+    private void change(String update, OrderId order) {
+        jdbc.sql("update " + update + " = ?").param(order.value()).update();
+    }
+
+    /// Returns these columns of the order's rows in a sheet of today's statement.
+    private List<String> statementOf(OrderId order, String sheet, int... columns)
+            throws IOException {
+        var today = LocalDate.ofInstant(TestClock.now(), copy.get().zone());
+        var file =
+                shop.admin
+                        .with("Accept", XlsxWriter.TYPE)
+                        .get(
+                                "/api/payments/statement?from="
+                                        + today.minusDays(1)
+                                        + "&until="
+                                        + today)
+                        .expect(200);
+        var shown = new DataFormatter(Locale.US);
+        List<String> rows = new ArrayList<>();
+        try (var workbook = new XSSFWorkbook(new ByteArrayInputStream(file.response().body()))) {
+            for (var row : workbook.getSheet(sheet)) {
+                if (shown.formatCellValue(row.getCell(2)).equals(order.number())) {
+                    rows.add(
+                            IntStream.of(columns)
+                                    .mapToObj(it -> shown.formatCellValue(row.getCell(it)))
+                                    .collect(Collectors.joining("|")));
+                }
+            }
+        }
+        return rows;
+    }
+}

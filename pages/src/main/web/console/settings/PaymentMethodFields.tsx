@@ -1,0 +1,184 @@
+import { useState } from "preact/hooks";
+import type { Api } from "../../common/api";
+import { CheckedField } from "../../common/CheckedField";
+import { Field, type Fields } from "../../common/Field";
+import { useLoaded } from "../../common/useLoaded";
+import { useGroups } from "../customer/groups";
+import { text } from "../text";
+import { DAY, DurationField, durationOf, MINUTE } from "./controls";
+
+type Offered = Api["OfferedWay"];
+type Method = Offered["way"];
+
+const words = text.settings.methods;
+const labels = text.settings.fields.WAYS_TO_PAY;
+
+/** Reads what a `MethodChoice` has put into its form. */
+export const methodsOf = (fields: Fields): Offered[] => JSON.parse(fields["ways"] ?? "[]");
+
+type ChoiceProps = { among: Method[]; chosen: Offered[]; onChoose: (ways: Offered[]) => void };
+
+/** Turns each payment method on or off, and limits it to groups. */
+function MethodChoice({ among, chosen, onChoose }: ChoiceProps) {
+  const groups = useGroups().data;
+  const fault = chosen.some(({ groupIds }) => groupIds.length === 0) ? "" : words.oneForAll;
+  return (
+    <>
+      <input type="hidden" name="ways" value={JSON.stringify(chosen)} />
+      {among.map((way) => {
+        const own = chosen.find((it) => it.way === way);
+        const others = chosen.filter((it) => it !== own);
+        const offerTo = (groupIds: string[]) =>
+          onChoose(
+            [...others, { way, groupIds }].sort(
+              (a, b) => among.indexOf(a.way) - among.indexOf(b.way),
+            ),
+          );
+        return (
+          <div key={way}>
+            <label class="check">
+              <input
+                type="checkbox"
+                checked={!!own}
+                ref={(input) => input?.setCustomValidity(fault)}
+                onInput={() => (own ? onChoose(others) : offerTo([]))}
+              />
+              <span>{words.names[way]}</span>
+            </label>
+            {own && groups && (
+              <GroupLimit groups={groups} chosen={own.groupIds} onChoose={offerTo} />
+            )}
+          </div>
+        );
+      })}
+    </>
+  );
+}
+
+type LimitProps = {
+  groups: { id: string; name: string }[];
+  chosen: string[];
+  onChoose: (ids: string[]) => void;
+};
+
+function GroupLimit({ groups, chosen, onChoose }: LimitProps) {
+  const ids = [...new Set([...groups.map(({ id }) => id), ...chosen])];
+  const nameOf = (id: string) =>
+    groups.find((it) => it.id === id)?.name ?? text.customerList.deletedGroup;
+  const toggle = (id: string) =>
+    onChoose(chosen.includes(id) ? chosen.filter((it) => it !== id) : [...chosen, id]);
+  if (ids.length === 0) return null;
+  return (
+    <details>
+      <summary>
+        {chosen.length > 0 ? words.onlyFor({ groups: chosen.map(nameOf).join(", ") }) : words.limit}
+      </summary>
+      {ids.map((id) => (
+        <label class="check" key={id}>
+          <input type="checkbox" checked={chosen.includes(id)} onInput={() => toggle(id)} />
+          <span>{nameOf(id)}</span>
+        </label>
+      ))}
+    </details>
+  );
+}
+
+/** Reads the form of `ShopMethodFields`. A method that is turned off keeps its time. */
+export function shopMethodsOf(fields: Fields, before: Api["WaysToPay"]) {
+  const { bank, number = "", holder = "" } = fields;
+  const time = (name: Time) => (fields[name] ? durationOf(fields[name], DAY) : before[name]);
+  return {
+    offered: methodsOf(fields),
+    atPickupWithin: time("atPickupWithin"),
+    transferWithin: time("transferWithin"),
+    ...(bank && { account: { bank, number, holder } }),
+  };
+}
+
+type Time = "atPickupWithin" | "transferWithin";
+
+export function ShopMethodFields({ of: { waysToPay, pickup } }: { of: Api["ShopSettings"] }) {
+  const [chosen, setChosen] = useState(waysToPay.offered);
+  const has = (way: Method) => chosen.some((it) => it.way === way);
+  const time = (name: Time) => (
+    <DurationField
+      key={name}
+      name={name}
+      label={`${labels[name]} (${text.settings.days})`}
+      hint={words.timeHint}
+      value={waysToPay[name]}
+      unit={DAY}
+      range={[MINUTE, 14 * DAY]}
+    />
+  );
+  const account = (name: keyof Api["BankAccount"]) => ({
+    name,
+    label: words.account[name],
+    defaultValue: waysToPay.account?.[name],
+    maxLength: 100,
+    required: true,
+  });
+  return (
+    <>
+      <MethodChoice
+        among={["PROVIDER", "AT_PICKUP", "TRANSFER"]}
+        chosen={chosen}
+        onChoose={setChosen}
+      />
+      {has("AT_PICKUP") && !pickup.offered && <p class="notice warning">{words.needsPickup}</p>}
+      {has("AT_PICKUP") && time("atPickupWithin")}
+      {has("TRANSFER") && time("transferWithin")}
+      {has("TRANSFER") && (
+        <>
+          <Field {...account("bank")} />
+          <CheckedField {...account("number")} path="account.number" advice={words.wrongIban} />
+          <Field {...account("holder")} />
+        </>
+      )}
+      {(has("AT_PICKUP") || has("TRANSFER")) && <p class="soft">{words.duties}</p>}
+    </>
+  );
+}
+
+/**
+ * Returns the methods among which a sale can choose, or none if the shop has only one. The shop is
+ * loaded again, because its ways may have changed since the console was opened.
+ */
+export function useMethodsForSales() {
+  const ways = useLoaded("/api/shop").data?.waysToPay ?? [];
+  return ways.length > 1 ? ways : [];
+}
+
+type SaleProps = { of?: Offered[] | undefined; onChoose?: (ways: Offered[]) => void };
+
+/** Narrows the shop's methods for one sale. An empty list stands for all of them. */
+export function SaleMethodFields({ of = [], onChoose }: SaleProps) {
+  const among = useMethodsForSales();
+  const [own, setOwn] = useState(of.length > 0 ? of : undefined);
+  const choose = (ways: Offered[] | undefined) => {
+    setOwn(ways);
+    onChoose?.(ways ?? []);
+  };
+  if (among.length === 0) return null;
+  return (
+    <fieldset class="stack">
+      <legend>{labels.offered}</legend>
+      <label class="check">
+        <input
+          type="checkbox"
+          checked={!own}
+          onInput={() => choose(own ? undefined : among.map((way) => ({ way, groupIds: [] })))}
+        />
+        <span>{words.asInShop}</span>
+      </label>
+      {own && (
+        <MethodChoice
+          among={among}
+          chosen={own.filter(({ way }) => among.includes(way))}
+          onChoose={choose}
+        />
+      )}
+      <p class="soft">{words.saleHint}</p>
+    </fieldset>
+  );
+}

@@ -1,0 +1,351 @@
+package com.winemall.pages;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static com.winemall.shop.Shop.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.ColorScheme;
+import com.winemall.shop.Order;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/// Paying at pick-up and by transfer, as customers and staff see it.
+@Tag("slow")
+class OfflinePaymentPagesIT extends ShoppingTest {
+
+    @BeforeEach
+    void open_a_shop_without_a_provider() {
+
+        offer("AT_PICKUP", "TRANSFER");
+    }
+
+    @Test
+    void a_winner_chooses_to_pay_at_pickup_and_sees_the_code_the_store_and_the_deadline() {
+        var customer = logIn();
+        var release = openRelease(Map.of());
+        open(release);
+        button("Order one bottle").click();
+        page.getByLabel("Delivery or pick-up").selectOption("DELIVERY");
+        assertThat(page.getByLabel("In the store")).isDisabled();
+        assertThat(page.getByLabel("Online, now")).hasCount(0);
+
+        page.getByLabel("Delivery or pick-up").selectOption(STORE);
+        page.getByLabel("old enough to buy alcohol").check();
+        page.getByText("won at pick-up").click();
+
+        assertThat(page.locator(".status-panel dd").first()).isVisible();
+        var order = customer.orderOf(customer.entryIn(release));
+        var deadline =
+                DateTimeFormatter.ofPattern("EEEE d MMMM HH:mm", Locale.UK)
+                        .format(order.paymentDueAt().atZone(ZoneId.of("Asia/Seoul")));
+        assertThat(page.getByText(order.read().get("pickupCode").asString())).isVisible();
+        assertThat(page.locator(".status-panel dd"))
+                .containsText(new String[] {deadline, "110 Sejong-daero"});
+    }
+
+    @Test
+    void a_customer_gets_the_account_for_a_transfer_and_can_still_pay_online() {
+        offer("PROVIDER", "AT_PICKUP", "TRANSFER");
+        var order = unpaidOrder(logIn());
+        open(order);
+
+        page.getByLabel("By bank transfer").check();
+        page.getByLabel("old enough to buy alcohol").check();
+        button("Pay 450,000 won by transfer").click();
+
+        assertThat(page.locator(".status-panel dd"))
+                .containsText(
+                        new String[] {
+                            "450,000 won",
+                            "Hana Bank",
+                            "123-456789-01",
+                            "WineMall Ltd",
+                            numberOf(order)
+                        });
+        page.getByText("Pay another way").click();
+        assertThat(button("Pay 450,000 won")).isVisible();
+    }
+
+    @Test
+    void customer_and_staff_are_told_that_a_longer_hold_needs_a_confirmed_address() {
+        var login = signUp(shop);
+        var order = unpaidOrder(shop.shopper(login.email(), login.password()));
+        // The page renews its token after the refusal, which needs a refresh token.
+        logInWithForm(login);
+        open(order);
+
+        page.getByLabel("By bank transfer").check();
+        assertThat(page.getByText("only for a confirmed email address")).isVisible();
+        page.getByLabel("old enough to buy alcohol").check();
+        button("Pay 450,000 won by transfer").click();
+        assertThat(page.getByText("Please confirm your email address first")).isVisible();
+
+        openAs("CELLAR", "/console" + pageOf(order));
+        var form = Console.openAction(page, "Give more time to pay");
+        form.locator("button").click();
+        assertThat(form).containsText("This customer has not confirmed their email address");
+    }
+
+    @Test
+    void a_member_of_the_cellar_is_told_to_leave_an_own_order_to_a_colleague() {
+        var clerk = newStaff("CELLAR");
+        var order = unpaidOrder(shop.shopper(clerk.email(), clerk.password()));
+        clerk.put(order.path() + "/way-to-pay", Map.of("way", "TRANSFER", "fulfilment", PICKUP))
+                .expect(200);
+        logIn(clerk);
+
+        open("/console" + pageOf(order));
+
+        assertThat(page.getByText("This is your own order.")).isVisible();
+        assertThat(button("Record a payment")).hasCount(0);
+    }
+
+    @Test
+    void staff_take_the_money_and_hand_over_in_one_step_that_counts_once_if_it_is_repeated() {
+        var order = unpaid("AT_PICKUP");
+        // The shop records the money, and cannot confirm the bottles in time.
+        page.route(
+                "**/collection",
+                route -> {
+                    var payment =
+                            (ObjectNode)
+                                    JsonMapper.shared()
+                                            .readTree(route.request().postData())
+                                            .get("payment");
+                    merchant.login()
+                            .post(order.path() + "/money-entries", payment.put("kind", "RECEIVED"))
+                            .expect(200);
+                    refuse(route, 503, "SERVICE_UNAVAILABLE");
+                },
+                new Page.RouteOptions().setTimes(1));
+
+        takeCashAndHandOver(order);
+
+        assertHandedOverAndPaidOnce(order);
+    }
+
+    @Test
+    void staff_are_told_to_hand_over_even_if_the_answer_to_the_payment_is_lost() {
+        var order = unpaid("AT_PICKUP");
+        loseNextAnswer("**/collection");
+
+        takeCashAndHandOver(order);
+
+        assertHandedOverAndPaidOnce(order);
+    }
+
+    @Test
+    void too_little_leaves_the_order_open_and_too_much_is_a_task_until_it_is_given_back() {
+        var order = unpaid("TRANSFER");
+        openAs("SUPPORT", "/console");
+        followTask("transfers? to look for");
+
+        confirm(enterInList(order, "400000"), "50,000 won too little");
+        assertThat(page.getByText("still has 50,000 won to pay")).isVisible();
+        confirm(enterInList(order, "60000"), "10,000 won too much");
+        Console.menu(page, "Today").click();
+        followTask("orders? with money to give back");
+        var form = openAction(order, "Record money given back");
+        form.getByLabel("Bank transfer").check();
+        submit(form);
+
+        assertThat(row(numberOf(order)).getByText("Record money given back")).hasCount(0);
+    }
+
+    @Test
+    void money_for_an_order_that_lapses_while_the_form_is_open_is_owed_to_the_customer() {
+        var order = unpaid("TRANSFER");
+        merchant.afterTest(() -> record(order, "GIVEN_BACK", 450_000));
+        openAsAdministrator("/console/transfers");
+        var form = enterInList(order, "450000");
+
+        shop.advanceClockTo(order.paymentDueAt());
+        order.awaitStatus("TIMEOUT");
+        renewToken(merchant.login());
+        form.getByText("Record it").click();
+        confirm(form, "This order has ended");
+
+        logIn(order.customer().login());
+        open(order);
+        assertThat(page.getByText("We owe you 450,000 won.")).isVisible();
+    }
+
+    @Test
+    void staff_are_warned_of_a_second_payment_and_a_withdrawn_entry_makes_the_order_unpaid() {
+        var order = unpaid("TRANSFER");
+        openAs("CELLAR", "/console" + pageOf(order));
+        submit(enter("450000"));
+        assertThat(enter("450000")).containsText("This order is already paid.");
+        page.keyboard().press("Escape");
+
+        submit(Console.openAction(page, "Correct a mistake"));
+
+        assertThat(page.getByText("Withdrawn by Customer 1")).isVisible();
+        assertThat(order.status()).isEqualTo("NOTPAYED");
+        assertThat(Console.mainAction(page)).hasText("Record a payment");
+    }
+
+    @Test
+    void staff_reinstate_a_lapsed_order_with_its_late_transfer_in_one_step() {
+        var order = unpaid("TRANSFER");
+        shop.advanceClockTo(order.paymentDueAt());
+        order.awaitStatus("TIMEOUT").customer().awaitMails("ORDER_TIMED_OUT");
+        openAs("CELLAR", "/console" + pageOf(order));
+
+        var form = Console.openAction(page, "Reinstate the order");
+        form.getByLabel("Amount received").fill("450000");
+        submit(form);
+
+        assertThat(page.getByText(Pattern.compile("moved to order .* is paid"))).isVisible();
+        logIn(order.customer().login());
+        open(order);
+        page.getByText("now pays for your new order").click();
+        assertThat(page.getByText("now pays for your new order")).isHidden();
+    }
+
+    @Test
+    void a_refund_is_a_task_until_staff_record_it() {
+        var order = unpaid("TRANSFER");
+        record(order, "RECEIVED", 450_000);
+        order.awaitStatus("PREPARING").cancel();
+        eventually()
+                .until(() ->
+                        merchant.read(order.path() + "/refunds?all=true")
+                                .findValuesAsString("state")
+                                .contains("DUE"));
+        openAs("SUPPORT", "/console");
+
+        followTask("refunds? to pay out");
+        var form = openAction(order, "Record the refund");
+        form.getByLabel("How it was paid").fill("In cash");
+        submit(form);
+
+        assertThat(
+                        merchant.read(order.path() + "/refunds?all=true")
+                                .findValuesAsString("settlement"))
+                .containsExactly("In cash");
+    }
+
+    @Test
+    void the_instructions_and_the_forms_are_accessible() {
+        var order = unpaid("TRANSFER");
+        record(order, "RECEIVED", 1_000);
+        merchant.afterTest(() -> record(order, "RECEIVED", 449_000));
+        logInWithForm(order.customer().login());
+        assertThat(
+                        Accessibility.faults(
+                                page, address, List.of(pageOf(order)), "ko", ColorScheme.LIGHT))
+                .isEmpty();
+
+        logIn(newStaff("SUPPORT"));
+        var paths = List.of("/console" + pageOf(order), "/console/transfers");
+        assertThat(Accessibility.faults(page, address, paths, "ko", ColorScheme.LIGHT)).isEmpty();
+    }
+
+    private void offer(String... methods) {
+        merchant.changeSettings(
+                "waysToPay",
+                section -> {
+                    var offered = section.putArray("offered");
+                    Stream.of(methods).forEach(method -> offered.addObject().put("way", method));
+                    section.putObject("account")
+                            .put("bank", "Hana Bank")
+                            .put("number", "123-456789-01")
+                            .put("holder", "WineMall Ltd");
+                });
+    }
+
+    /// Returns an order for 450,000 won whose customer has chosen this payment method.
+    private Order unpaid(String method) {
+        var order = unpaidOrder(shop.newShopper());
+        order.customer()
+                .login()
+                .put(order.path() + "/way-to-pay", Map.of("way", method, "fulfilment", PICKUP))
+                .expect(200);
+        return order;
+    }
+
+    private void record(Order order, String kind, long amount) {
+        merchant.post(
+                order.path() + "/money-entries",
+                Map.of(
+                        "id",
+                        UUID.randomUUID(),
+                        "kind",
+                        kind,
+                        "means",
+                        "TRANSFER",
+                        "amount",
+                        amount,
+                        "acceptDifference",
+                        true));
+    }
+
+    /// Follows a task of the console's first page, which also counts the orders of other tests.
+    private void followTask(String words) {
+        page.getByRole(AriaRole.LINK, new Page.GetByRoleOptions().setName(Pattern.compile(words)))
+                .click();
+    }
+
+    /// Opens the dialog of an action in the row of an order, and returns its form.
+    private Locator openAction(Order order, String title) {
+        var button = row(numberOf(order)).locator(".action > button").getByText(title);
+        button.click();
+        return button.locator("xpath=../dialog/form");
+    }
+
+    private Locator enterInList(Order order, String amount) {
+        var form = openAction(order, "Record a payment");
+        form.getByLabel("Amount received").fill(amount);
+        return form;
+    }
+
+    private Locator enter(String amount) {
+        var form = Console.openAction(page, "Record a payment");
+        form.getByLabel("Amount received").fill(amount);
+        return form;
+    }
+
+    private static void confirm(Locator form, String warning) {
+        assertThat(form).containsText(warning);
+        form.getByLabel("This amount has really arrived").check();
+        submit(form);
+    }
+
+    private static void submit(Locator form) {
+        form.locator("button").click();
+        assertThat(form).isHidden();
+    }
+
+    private void takeCashAndHandOver(Order order) {
+        openAs("CELLAR", "/console/pickup");
+        page.getByLabel("The customer's code").fill(order.read().get("pickupCode").asString());
+        button("Find").click();
+        assertThat(page.getByText("Take 450,000 won from the customer.")).isVisible();
+        page.getByLabel("Cash").check();
+        page.getByLabel("I have checked the ID").check();
+        button("Record the payment and hand over").click();
+    }
+
+    private void assertHandedOverAndPaidOnce(Order order) {
+        assertThat(page.getByText("Handed over.")).isVisible();
+        assertThat(order.status()).isEqualTo("COLLECTED");
+        assertThat(merchant.read(order.path()).at("/directPayment/entries").values())
+                .extracting(it -> it.get("means").asString() + " " + it.get("amount"))
+                .containsExactly("CASH 450000");
+    }
+}
