@@ -1,10 +1,10 @@
 package com.winemall.order;
 
-import com.winemall.order.orders.core.FulfilmentSettings;
 import com.winemall.order.orders.core.OrderSettings;
 import com.winemall.order.orders.core.OrderTimes;
-import com.winemall.order.orders.core.PaymentMode;
-import com.winemall.order.orders.core.PaymentSettings;
+import com.winemall.order.orders.core.fulfilment.FulfilmentSettings;
+import com.winemall.order.orders.core.payments.PaymentMode;
+import com.winemall.order.orders.core.payments.PaymentSettings;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.Retention;
 import com.winemall.settings.ShopUrl;

@@ -3,11 +3,13 @@ package com.winemall.order;
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
+import static com.tngtech.archunit.core.domain.properties.CanBeAnnotated.Predicates.annotatedWith;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
@@ -18,6 +20,7 @@ import com.winemall.firstcome.pool.Lottery;
 import com.winemall.firstcome.pool.Wave;
 import com.winemall.order.orders.OrderBatches;
 import com.winemall.order.orders.Orders;
+import com.winemall.order.orders.core.Internal;
 import com.winemall.order.sales.SaleChanges;
 import com.winemall.order.sales.Sales;
 import com.winemall.settings.OfferedMethod;
@@ -29,6 +32,8 @@ import org.springframework.modulith.core.ApplicationModules;
 @AnalyzeClasses(packages = "com.winemall.order", importOptions = DoNotIncludeTests.class)
 class ArchitectureTest {
 
+    private static final String CORE = "com.winemall.order.orders.core..";
+
     @ArchTest static final ArchTests RULES = ArchTests.in(ArchitectureRules.class);
 
     /// Settings carry Spring's annotations; nothing of it runs in the core.
@@ -36,11 +41,11 @@ class ArchitectureTest {
     static final ArchRule THE_CORE_IS_PLAIN_JAVA =
             classes()
                     .that()
-                    .resideInAPackage("com.winemall.order.orders.core")
+                    .resideInAPackage(CORE)
                     .should()
                     .onlyDependOnClassesThat()
                     .resideInAnyPackage(
-                            "com.winemall.order.orders.core",
+                            CORE,
                             "com.winemall.contracts..",
                             "com.winemall.settings..",
                             "java.lang..",
@@ -54,6 +59,17 @@ class ArchitectureTest {
                             "org.springframework.modulith");
 
     @ArchTest
+    static final ArchRule ONLY_THE_CORE_USES_ITS_INTERNALS =
+            noClasses()
+                    .that()
+                    .resideOutsideOfPackage(CORE)
+                    .should()
+                    .accessTargetWhere(JavaAccess.Predicates.target(annotatedWith(Internal.class)))
+                    .orShould()
+                    .dependOnClassesThat()
+                    .areAnnotatedWith(Internal.class);
+
+    @ArchTest
     static final ArchRule THE_CORE_OF_SALES_IS_PLAIN_JAVA =
             classes()
                     .that()
@@ -61,7 +77,7 @@ class ArchitectureTest {
                     .should()
                     .onlyDependOnClassesThat(
                             resideInAnyPackage(
-                                            "com.winemall.order.*.core",
+                                            "com.winemall.order.*.core..",
                                             "com.winemall.contracts..",
                                             "java.lang..",
                                             "java.time..",

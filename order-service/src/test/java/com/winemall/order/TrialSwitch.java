@@ -1,6 +1,6 @@
 package com.winemall.order;
 
-import com.winemall.order.orders.core.PaymentMode;
+import com.winemall.order.orders.core.payments.PaymentMode;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.Trial;
 import java.util.function.Supplier;

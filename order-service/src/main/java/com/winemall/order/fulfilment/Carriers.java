@@ -3,7 +3,7 @@ package com.winemall.order.fulfilment;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.winemall.contracts.order.Parcel;
-import com.winemall.order.orders.core.Shipment;
+import com.winemall.order.orders.core.fulfilment.Shipment;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

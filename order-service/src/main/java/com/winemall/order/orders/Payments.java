@@ -1,9 +1,9 @@
 package com.winemall.order.orders;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.core.Payment;
-import com.winemall.order.orders.core.PaymentStatus;
-import com.winemall.order.orders.core.PaymentSteps;
+import com.winemall.order.orders.core.payments.Payment;
+import com.winemall.order.orders.core.payments.PaymentStatus;
+import com.winemall.order.orders.core.payments.PaymentSteps;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

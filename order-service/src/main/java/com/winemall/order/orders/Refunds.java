@@ -1,9 +1,9 @@
 package com.winemall.order.orders;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.core.Refund;
-import com.winemall.order.orders.core.RefundState;
-import com.winemall.order.orders.core.ReturnedMoney;
+import com.winemall.order.orders.core.refunds.Refund;
+import com.winemall.order.orders.core.refunds.RefundState;
+import com.winemall.order.orders.core.refunds.ReturnedMoney;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

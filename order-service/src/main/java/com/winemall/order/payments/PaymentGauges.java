@@ -2,7 +2,7 @@ package com.winemall.order.payments;
 
 import com.winemall.order.orders.Payments;
 import com.winemall.order.orders.Payments.UnderWay;
-import com.winemall.order.orders.core.PaymentStatus;
+import com.winemall.order.orders.core.payments.PaymentStatus;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;

@@ -6,7 +6,7 @@ import com.winemall.contracts.order.SettingsChanged.NewBankAccount;
 import com.winemall.contracts.order.TransferAccount;
 import com.winemall.order.orders.OrderBatches;
 import com.winemall.order.orders.Orders;
-import com.winemall.order.orders.core.StoreId;
+import com.winemall.order.orders.core.fulfilment.StoreId;
 import com.winemall.settings.PickupOffer.PickupStore;
 import com.winemall.settings.Section;
 import com.winemall.settings.ShopSettings;

@@ -1,9 +1,9 @@
 package com.winemall.order.settings;
 
 import com.winemall.order.orders.Orders;
-import com.winemall.order.orders.core.PaymentProvider;
-import com.winemall.order.orders.core.PaymentSettings;
-import com.winemall.order.orders.core.StoreId;
+import com.winemall.order.orders.core.fulfilment.StoreId;
+import com.winemall.order.orders.core.payments.PaymentProvider;
+import com.winemall.order.orders.core.payments.PaymentSettings;
 import com.winemall.settings.Look;
 import com.winemall.settings.PickupOffer;
 import com.winemall.settings.PickupOffer.PickupStore;

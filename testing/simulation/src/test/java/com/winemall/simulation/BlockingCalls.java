@@ -1,16 +1,16 @@
 package com.winemall.simulation;
 
-import com.winemall.order.orders.core.Charge;
-import com.winemall.order.orders.core.PaymentProvider;
-import com.winemall.order.orders.core.PaymentProvider.Authorization;
-import com.winemall.order.orders.core.PaymentProvider.Capture;
-import com.winemall.order.orders.core.PaymentProvider.Found;
-import com.winemall.order.orders.core.PaymentProvider.NotDone;
-import com.winemall.order.orders.core.PaymentProvider.RefundAnswer;
-import com.winemall.order.orders.core.PaymentProvider.RefundRequest;
-import com.winemall.order.orders.core.PaymentProvider.Release;
-import com.winemall.order.orders.core.PaymentProvider.Unknown;
-import com.winemall.order.orders.core.PaymentToken;
+import com.winemall.order.orders.core.payments.Charge;
+import com.winemall.order.orders.core.payments.PaymentProvider;
+import com.winemall.order.orders.core.payments.PaymentProvider.Authorization;
+import com.winemall.order.orders.core.payments.PaymentProvider.Capture;
+import com.winemall.order.orders.core.payments.PaymentProvider.Found;
+import com.winemall.order.orders.core.payments.PaymentProvider.NotDone;
+import com.winemall.order.orders.core.payments.PaymentProvider.RefundAnswer;
+import com.winemall.order.orders.core.payments.PaymentProvider.RefundRequest;
+import com.winemall.order.orders.core.payments.PaymentProvider.Release;
+import com.winemall.order.orders.core.payments.PaymentProvider.Unknown;
+import com.winemall.order.orders.core.payments.PaymentToken;
 import com.winemall.simulation.SimulatedProvider.Card;
 import java.net.URI;
 import java.time.Duration;

@@ -5,7 +5,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.order.orders.core.Order;
-import com.winemall.order.orders.core.OrderOrigin;
+import com.winemall.order.orders.core.placement.OrderOrigin;
 import com.winemall.order.sales.core.ReleasePools;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.simulation.SimulatedService.Following;

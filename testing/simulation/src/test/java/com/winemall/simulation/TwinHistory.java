@@ -2,9 +2,9 @@ package com.winemall.simulation;
 
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.ReturnReason;
-import com.winemall.order.orders.core.AdjustOrder;
 import com.winemall.order.orders.core.Order;
-import com.winemall.order.orders.core.Shipment;
+import com.winemall.order.orders.core.adjustments.AdjustOrder;
+import com.winemall.order.orders.core.fulfilment.Shipment;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;

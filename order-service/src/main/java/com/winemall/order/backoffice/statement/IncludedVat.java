@@ -1,6 +1,6 @@
 package com.winemall.order.backoffice.statement;
 
-import com.winemall.order.orders.core.AmountOwed;
+import com.winemall.order.orders.core.billing.AmountOwed;
 import java.math.BigDecimal;
 import org.jspecify.annotations.Nullable;
 

@@ -3,7 +3,7 @@ package com.winemall.order.fulfilment.address;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.Orders;
-import com.winemall.order.orders.core.Fulfilment;
+import com.winemall.order.orders.core.fulfilment.Fulfilment;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

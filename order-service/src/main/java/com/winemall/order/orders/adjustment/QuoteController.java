@@ -4,7 +4,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ReturnReason;
 import com.winemall.order.orders.OrderBatches;
 import com.winemall.order.orders.core.Order;
-import com.winemall.order.orders.core.Quote;
+import com.winemall.order.orders.core.billing.Quote;
 import com.winemall.order.orders.web.OrderProblem;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;

@@ -1,9 +1,9 @@
 package com.winemall.order.orders.adjustment;
 
 import com.winemall.contracts.ProductId;
-import com.winemall.order.orders.core.Adjustment;
-import com.winemall.order.orders.core.Refund;
-import com.winemall.order.orders.core.RefundState;
+import com.winemall.order.orders.core.adjustments.Adjustment;
+import com.winemall.order.orders.core.refunds.Refund;
+import com.winemall.order.orders.core.refunds.RefundState;
 import com.winemall.starter.web.Caller;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;

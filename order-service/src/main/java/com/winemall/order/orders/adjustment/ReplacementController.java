@@ -6,7 +6,7 @@ import com.winemall.contracts.ProductId;
 import com.winemall.order.orders.OrderBatches;
 import com.winemall.order.orders.Orders;
 import com.winemall.order.orders.core.Order;
-import com.winemall.order.orders.core.ReplacementRules.Outcome;
+import com.winemall.order.orders.core.returns.ReplacementRules.Outcome;
 import com.winemall.order.orders.web.OrderProblem;
 import com.winemall.order.orders.web.OrderView;
 import com.winemall.order.shop.UnclaimedStock;

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The rows of one table that belong to the orders of a batch. They are read when a rule first asks
 /// for them, for all orders at once, so a batch reads only the tables that it needs.
-final class BatchRows<T> {
+@Internal
+public final class BatchRows<T> {
 
     private final Set<OrderId> orders;
     private final OrderBatch.Source<T> source;
@@ -33,7 +34,7 @@ final class BatchRows<T> {
         this.keyOf = keyOf;
     }
 
-    List<T> of(Order order) {
+    public List<T> of(Order order) {
         if (!read.contains(order.id())) {
             source.of(orders)
                     .forEach(row -> rowsOf(orderOf.apply(row)).putIfAbsent(keyOf.apply(row), row));
@@ -43,12 +44,12 @@ final class BatchRows<T> {
     }
 
     /// Returns the order's row, or null. It is meant for tables with at most one row per order.
-    @Nullable T find(Order order) {
+    public @Nullable T find(Order order) {
         var rows = of(order);
         return rows.isEmpty() ? null : rows.getFirst();
     }
 
-    T put(T row) {
+    public T put(T row) {
         rowsOf(orderOf.apply(row)).put(keyOf.apply(row), row);
         changed.put(keyOf.apply(row), row);
         return row;

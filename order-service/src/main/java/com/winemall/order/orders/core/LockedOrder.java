@@ -9,6 +9,27 @@ import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
 import com.winemall.contracts.outcome.OrderOutcome.OrderStockCommitted;
 import com.winemall.contracts.outcome.OrderOutcome.OrderStockReduced;
+import com.winemall.order.orders.core.adjustments.AdjustOrder;
+import com.winemall.order.orders.core.adjustments.AdjustmentRules;
+import com.winemall.order.orders.core.billing.Bill;
+import com.winemall.order.orders.core.billing.BillingBasis;
+import com.winemall.order.orders.core.billing.BillingRules;
+import com.winemall.order.orders.core.billing.LineItem;
+import com.winemall.order.orders.core.deadlines.DeadlineRules;
+import com.winemall.order.orders.core.deadlines.ExtensionRules;
+import com.winemall.order.orders.core.fulfilment.BoxRules;
+import com.winemall.order.orders.core.fulfilment.Fulfilment;
+import com.winemall.order.orders.core.fulfilment.FulfilmentRules;
+import com.winemall.order.orders.core.offlinepayments.OfflinePaymentRules;
+import com.winemall.order.orders.core.offlinepayments.ReinstatementRules;
+import com.winemall.order.orders.core.payments.PaymentRequestRules;
+import com.winemall.order.orders.core.payments.PaymentRules;
+import com.winemall.order.orders.core.refunds.DisputeRules;
+import com.winemall.order.orders.core.refunds.RefundRules;
+import com.winemall.order.orders.core.repairs.RepairRules;
+import com.winemall.order.orders.core.repairs.RepublishRules;
+import com.winemall.order.orders.core.returns.ReplacementRules;
+import com.winemall.order.orders.core.returns.WithdrawalRules;
 import java.util.List;
 import java.util.Objects;
 
@@ -16,7 +37,7 @@ import java.util.Objects;
 /// are decided here; the other rules are grouped by their subject.
 public record LockedOrder(Order order, OrderBatch batch) {
 
-    static final String PACKED = "The order is packed. Ask the shop to cancel it";
+    @Internal public static final String PACKED = "The order is packed. Ask the shop to cancel it";
 
     public PaymentRules payment() {
         return new PaymentRules(order, batch);
@@ -316,11 +337,13 @@ public record LockedOrder(Order order, OrderBatch batch) {
 
     /// Ends the order, and starts to return its money at once. The saga then releases the stock and
     /// the coupon, and answers with [OrderCanceled].
-    void end(Order.Cancellation why) {
+    @Internal
+    public void end(Order.Cancellation why) {
         end(why, why.reason() == CancelReason.CUSTOMER_REQUEST);
     }
 
-    void end(Order.Cancellation why, boolean isCustomersChoice) {
+    @Internal
+    public void end(Order.Cancellation why, boolean isCustomersChoice) {
         new BillingRules(order, batch).orderEnds(isCustomersChoice);
         order.end(why.reason(), batch.askAgainAt());
         order.keepNotesOf(why);

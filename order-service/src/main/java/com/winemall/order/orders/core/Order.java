@@ -11,6 +11,17 @@ import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.order.orders.core.OrderRevision.Change;
+import com.winemall.order.orders.core.billing.Bill;
+import com.winemall.order.orders.core.billing.BillingBasis;
+import com.winemall.order.orders.core.billing.LineItem;
+import com.winemall.order.orders.core.fulfilment.Fulfilment;
+import com.winemall.order.orders.core.fulfilment.FulfilmentHold;
+import com.winemall.order.orders.core.fulfilment.Handover;
+import com.winemall.order.orders.core.offlinepayments.OfflinePayment;
+import com.winemall.order.orders.core.placement.Checkout;
+import com.winemall.order.orders.core.placement.Conditions;
+import com.winemall.order.orders.core.placement.OrderOrigin;
+import com.winemall.order.orders.core.placement.Placement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -76,7 +87,8 @@ public final class Order {
     }
 
     /// Creates an order that sends units of another one again, at no charge.
-    static Order replacing(
+    @Internal
+    public static Order replacing(
             Order first,
             OrderId id,
             List<OrderLine> units,
@@ -106,7 +118,8 @@ public final class Order {
     /// Creates an order that has the wines, the prices, the terms and the money of a lapsed one.
     ///
     /// @param within the time to pay any rest
-    static Order reinstating(
+    @Internal
+    public static Order reinstating(
             Order lapsed,
             OrderId id,
             @Nullable CouponCode coupon,
@@ -155,16 +168,19 @@ public final class Order {
         return new Handover(this, state);
     }
 
-    OrderRevision revision() {
+    @Internal
+    public OrderRevision revision() {
         return revision;
     }
 
     /// Is called once, when the order is placed.
-    void agree(Conditions conditions) {
+    @Internal
+    public void agree(Conditions conditions) {
         state.conditions = conditions;
     }
 
-    void setDeliveryRate(DeliveryRate rate) {
+    @Internal
+    public void setDeliveryRate(DeliveryRate rate) {
         revision.edit().conditions = conditions().with(rate);
     }
 
@@ -180,11 +196,13 @@ public final class Order {
         return state.toldAt;
     }
 
-    void setToldAt(Instant at) {
+    @Internal
+    public void setToldAt(Instant at) {
         revision.edit(Change.INTERNAL).toldAt = at;
     }
 
-    void setDueAt(@Nullable Instant next) {
+    @Internal
+    public void setDueAt(@Nullable Instant next) {
         revision.edit(Change.INTERNAL).dueAt = next;
     }
 
@@ -227,7 +245,8 @@ public final class Order {
     }
 
     /// @param askAgainAt null if the saga has ended
-    void end(CancelReason why, @Nullable Instant askAgainAt) {
+    @Internal
+    public void end(CancelReason why, @Nullable Instant askAgainAt) {
         revision.edit().reason = why;
         revision.edit().position = null;
         move(OrderStatus.endedBy(why), askAgainAt);
@@ -235,30 +254,35 @@ public final class Order {
 
     // The payment.
 
-    void startPaying() {
+    @Internal
+    public void startPaying() {
         require(OrderStatus.NOTPAYED);
         revision.edit(Change.TRANSIENT).status = OrderStatus.PAYING;
         revision.edit(Change.TRANSIENT).dueAt = null;
     }
 
-    void authorize(Instant askAgainAt) {
+    @Internal
+    public void authorize(Instant askAgainAt) {
         require(OrderStatus.PAYING);
         move(OrderStatus.PAYING, askAgainAt);
     }
 
-    void reopenForPayment() {
+    @Internal
+    public void reopenForPayment() {
         require(OrderStatus.PAYING);
         move(OrderStatus.NOTPAYED, state.paymentDueAt);
     }
 
-    void markPaid(boolean byTestPayment) {
+    @Internal
+    public void markPaid(boolean byTestPayment) {
         require(OrderStatus.PAYING);
         revision.edit().hold = byTestPayment ? FulfilmentHold.TEST_PAYMENT : state.hold;
         move(OrderStatus.PREPARING, null);
     }
 
     /// Undoes [#markPaid], and all that staff have done since to prepare the order.
-    void reopen() {
+    @Internal
+    public void reopen() {
         require(OrderStatus.PREPARING);
         var next = revision.edit();
         next.isReopened = true;
@@ -274,7 +298,8 @@ public final class Order {
         return state.isReopened;
     }
 
-    void setCorrected(boolean isCorrected) {
+    @Internal
+    public void setCorrected(boolean isCorrected) {
         revision.edit(Change.INTERNAL).isCorrected = isCorrected;
     }
 
@@ -284,13 +309,15 @@ public final class Order {
         return state.isCorrected;
     }
 
-    void reinstateAs(OrderId successor) {
+    @Internal
+    public void reinstateAs(OrderId successor) {
         revision.edit().reinstatedAs = successor;
     }
 
     /// Moves the payment deadline. It also moves while a payment is under way, so that the customer
     /// has the extra time if that payment fails.
-    void extend(Instant deadline) {
+    @Internal
+    public void extend(Instant deadline) {
         revision.edit().paymentDueAt = deadline;
         move(state.status, state.status == OrderStatus.NOTPAYED ? deadline : state.dueAt);
     }
@@ -298,11 +325,13 @@ public final class Order {
     /// Sets or clears the hold. An order that was paid with a test payment always keeps that hold.
     ///
     /// @param why null to clear the hold
-    void setHold(@Nullable FulfilmentHold why) {
+    @Internal
+    public void setHold(@Nullable FulfilmentHold why) {
         revision.edit().hold = state.hold == FulfilmentHold.TEST_PAYMENT ? state.hold : why;
     }
 
-    void setShort(boolean isShort) {
+    @Internal
+    public void setShort(boolean isShort) {
         revision.edit().isShort = isShort;
         wakeIfDecided();
     }
@@ -311,16 +340,19 @@ public final class Order {
         return state.isShort;
     }
 
-    void setInDoubt(boolean inDoubt) {
+    @Internal
+    public void setInDoubt(boolean inDoubt) {
         revision.edit(Change.BY_AUDIT).inDoubt = inDoubt;
     }
 
-    void setBill(Bill next) {
+    @Internal
+    public void setBill(Bill next) {
         revision.edit().bill = next;
         wakeIfDecided();
     }
 
-    void setOfflinePayment(OfflinePayment next) {
+    @Internal
+    public void setOfflinePayment(OfflinePayment next) {
         revision.edit().offlinePayment = next;
         wakeIfDecided();
     }
@@ -333,19 +365,23 @@ public final class Order {
         }
     }
 
-    void setBasis(BillingBasis next) {
+    @Internal
+    public void setBasis(BillingBasis next) {
         revision.edit().basis = next;
     }
 
-    void keepForBox(long amount) {
+    @Internal
+    public void keepForBox(long amount) {
         revision.edit().keptForBox = amount;
     }
 
-    void countDeadlineFrom(Instant time) {
+    @Internal
+    public void countDeadlineFrom(Instant time) {
         revision.edit(Change.INTERNAL).deadlineCountsFrom = time;
     }
 
-    void markRefunded() {
+    @Internal
+    public void markRefunded() {
         revision.edit().refunded = true;
     }
 
@@ -362,7 +398,8 @@ public final class Order {
                         was.placedBy());
     }
 
-    void confirmAge(int age) {
+    @Internal
+    public void confirmAge(int age) {
         var was = state.checkout;
         revision.edit(Change.INTERNAL).checkout =
                 new Checkout(
@@ -380,7 +417,8 @@ public final class Order {
         revision.edit(Change.INTERNAL).fulfilment = null;
     }
 
-    void move(OrderStatus to, @Nullable Instant due) {
+    @Internal
+    public void move(OrderStatus to, @Nullable Instant due) {
         var next = revision.edit();
         next.status = to;
         next.dueAt = due;
@@ -408,7 +446,7 @@ public final class Order {
     }
 
     /// Whether it awaits a payment, and the deadline has passed.
-    boolean isOverdue(Instant now) {
+    public boolean isOverdue(Instant now) {
         return awaitsPayment() && !now.isBefore(Objects.requireNonNull(state.paymentDueAt));
     }
 
@@ -419,7 +457,7 @@ public final class Order {
 
     /// Returns whether only staff can cancel the order. A customer cannot cancel a packed order,
     /// because staff have to unpack the parcel.
-    boolean needsStaffFor(Cancellation wanted) {
+    public boolean needsStaffFor(Cancellation wanted) {
         return state.status == OrderStatus.PREPARING
                 && state.packedAt != null
                 && wanted.reason() == CancelReason.CUSTOMER_REQUEST;
@@ -593,7 +631,7 @@ public final class Order {
         return state.offlinePayment != null && awaitsPayment();
     }
 
-    boolean paysAtPickup() {
+    public boolean paysAtPickup() {
         return state.offlinePayment != null
                 && state.offlinePayment.method() == PaymentMethod.AT_PICKUP;
     }
@@ -608,7 +646,7 @@ public final class Order {
     }
 
     /// Returns whether the order is NOTPAYED although staff have recorded enough money.
-    boolean isCovered() {
+    public boolean isCovered() {
         return state.offlinePayment != null
                 && state.status == OrderStatus.NOTPAYED
                 && amountToCover() == 0;
@@ -619,7 +657,7 @@ public final class Order {
         return state.isReopened && state.isShort && state.status == OrderStatus.NOTPAYED;
     }
 
-    long amountToCover() {
+    public long amountToCover() {
         return Math.max(0, total() - Objects.requireNonNull(state.offlinePayment).received());
     }
 

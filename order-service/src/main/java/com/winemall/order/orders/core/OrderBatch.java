@@ -3,6 +3,18 @@ package com.winemall.order.orders.core;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.product.ProductCommand.ExtendHold;
+import com.winemall.order.orders.core.adjustments.Adjustment;
+import com.winemall.order.orders.core.deadlines.ClosedDays;
+import com.winemall.order.orders.core.deadlines.PaymentExtension;
+import com.winemall.order.orders.core.offlinepayments.WithdrawnPayment;
+import com.winemall.order.orders.core.payments.Payment;
+import com.winemall.order.orders.core.payments.PaymentRequest;
+import com.winemall.order.orders.core.payments.PaymentRequestRules;
+import com.winemall.order.orders.core.payments.SecondPayment;
+import com.winemall.order.orders.core.refunds.OrderDispute;
+import com.winemall.order.orders.core.refunds.Refund;
+import com.winemall.order.orders.core.refunds.ReturnedMoney;
+import com.winemall.order.orders.core.returns.Withdrawal;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -22,28 +34,28 @@ import org.jspecify.annotations.Nullable;
 /// together with the messages and calls that follow.
 public final class OrderBatch {
 
-    final Instant now;
-    final OrderSettings settings;
-    final Supplier<UUID> ids;
-    final BatchRows<Payment> payments;
-    final BatchRows<PaymentExtension> extensions;
-    final BatchRows<Adjustment> adjustments;
-    final BatchRows<Refund> refunds;
-    final BatchRows<OrderDispute> disputes;
-    final BatchRows<Withdrawal> withdrawals;
+    @Internal public final Instant now;
+    @Internal public final OrderSettings settings;
+    @Internal public final Supplier<UUID> ids;
+    @Internal public final BatchRows<Payment> payments;
+    @Internal public final BatchRows<PaymentExtension> extensions;
+    @Internal public final BatchRows<Adjustment> adjustments;
+    @Internal public final BatchRows<Refund> refunds;
+    @Internal public final BatchRows<OrderDispute> disputes;
+    @Internal public final BatchRows<Withdrawal> withdrawals;
 
     // These two read orders that are not locked, and that no rule may change.
-    final Source<Order> replacements;
-    final Source<Order> otherOrders;
+    @Internal public final Source<Order> replacements;
+    @Internal public final Source<Order> otherOrders;
 
     private final List<OrderEvent> events = new ArrayList<>();
-    final List<ExtendHold> commands = new ArrayList<>();
-    final Map<OrderId, Payment> paymentCalls = new LinkedHashMap<>();
-    final List<Refund> refundCalls = new ArrayList<>();
-    final List<Order> paid = new ArrayList<>();
+    @Internal public final List<ExtendHold> commands = new ArrayList<>();
+    @Internal public final Map<OrderId, Payment> paymentCalls = new LinkedHashMap<>();
+    @Internal public final List<Refund> refundCalls = new ArrayList<>();
+    @Internal public final List<Order> paid = new ArrayList<>();
     final List<Order> undone = new ArrayList<>();
-    final List<WithdrawnPayment> withdrawnPayments = new ArrayList<>();
-    final Map<OrderId, SecondPayment> secondPayments = new LinkedHashMap<>();
+    @Internal public final List<WithdrawnPayment> withdrawnPayments = new ArrayList<>();
+    @Internal public final Map<OrderId, SecondPayment> secondPayments = new LinkedHashMap<>();
     private final List<ReturnedMoney> returnedMoney = new ArrayList<>();
     private final List<Order> partlyReturned = new ArrayList<>();
     private final Supplier<ClosedDays> closedDays;
@@ -113,7 +125,8 @@ public final class OrderBatch {
         }
     }
 
-    void publish(OrderEvent event) {
+    @Internal
+    public void publish(OrderEvent event) {
         get(event.orderId()).order().revision().published();
         events.add(event);
         // The other events have a webhook, or begin a step whose result has one.
@@ -140,7 +153,8 @@ public final class OrderBatch {
 
     /// Returns the other orders in this order's box. They are locked now, and are part of the batch
     /// from now on.
-    List<Order> othersInBoxOf(Order order) {
+    @Internal
+    public List<Order> othersInBoxOf(Order order) {
         var box = order.handover().boxId();
         if (box == null) {
             return List.of();
@@ -157,16 +171,19 @@ public final class OrderBatch {
 
     /// Returns the time at which an event that is published now is sent again, unless the saga has
     /// answered by then.
-    Instant askAgainAt() {
+    @Internal
+    public Instant askAgainAt() {
         return now.plus(settings.times().outcomeTimeout());
     }
 
-    ClosedDays closedDays() {
+    @Internal
+    public ClosedDays closedDays() {
         return closedDays.get();
     }
 
     /// The source is asked once, so that all orders of a box or a file get the same answer.
-    boolean isShippingStopped() {
+    @Internal
+    public boolean isShippingStopped() {
         if (isShippingStopped == null) {
             isShippingStopped = shippingStop.getAsBoolean();
         }
@@ -210,7 +227,8 @@ public final class OrderBatch {
         return withdrawals.changed();
     }
 
-    void book(Order order, ReturnedMoney.Kind kind, long amount) {
+    @Internal
+    public void book(Order order, ReturnedMoney.Kind kind, long amount) {
         returnedMoney.add(new ReturnedMoney(now, order.id(), kind, amount));
     }
 
@@ -246,13 +264,13 @@ public final class OrderBatch {
         return commands;
     }
 
-    /// Returns the payments for which [PaymentSteps#next] has to be called after the commit. They
+    /// Returns the payments for which `PaymentSteps.next` has to be called after the commit. They
     /// are already leased for that call.
     public Collection<Payment> paymentCalls() {
         return paymentCalls.values();
     }
 
-    /// Returns the refunds for which [RefundSteps#next] has to be called after the commit. They are
+    /// Returns the refunds for which `RefundSteps.next` has to be called after the commit. They are
     /// already leased for that call.
     public List<Refund> refundCalls() {
         return refundCalls;
@@ -269,7 +287,8 @@ public final class OrderBatch {
     }
 
     /// Records that the stock has all units back that this order does not keep.
-    void partIsBack(Order order) {
+    @Internal
+    public void partIsBack(Order order) {
         order.countUnitsKept();
         partlyReturned.add(order);
     }

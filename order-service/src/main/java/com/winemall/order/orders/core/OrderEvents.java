@@ -14,17 +14,25 @@ import com.winemall.contracts.order.OrderEvent.OrderShipped;
 import com.winemall.contracts.order.OrderEvent.PaymentAuthorized;
 import com.winemall.contracts.order.OrderEvent.PaymentTimedOut;
 import com.winemall.contracts.order.Purchase;
-import com.winemall.order.orders.core.PaymentProvider.Dispute;
+import com.winemall.order.orders.core.adjustments.Adjustment;
+import com.winemall.order.orders.core.billing.LineItem;
+import com.winemall.order.orders.core.fulfilment.Fulfilment;
+import com.winemall.order.orders.core.fulfilment.Shipment;
+import com.winemall.order.orders.core.fulfilment.Store;
+import com.winemall.order.orders.core.payments.PaymentProvider.Dispute;
+import com.winemall.order.orders.core.placement.OrderOrigin;
+import com.winemall.order.orders.core.refunds.Refund;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Creates the events about an order from its state, so a repeated event equals the first.
-final class OrderEvents {
+@Internal
+public final class OrderEvents {
 
     private OrderEvents() {}
 
-    static OrderEvent.OrderPlaced placed(Order order, OrderSettings settings) {
+    public static OrderEvent.OrderPlaced placed(Order order, OrderSettings settings) {
         var times = settings.timesToPay();
         var reservationWindow =
                 Objects.requireNonNullElse(order.reservationWindow(), times.reservationWindow());
@@ -61,7 +69,7 @@ final class OrderEvents {
 
     /// Asks the saga to undo an order that has ended. The saga of a reopened order has no deadline
     /// any more, so it is asked to cancel.
-    static OrderEvent ended(Order order, @Nullable String note) {
+    public static OrderEvent ended(Order order, @Nullable String note) {
         var kept = order.cancellation();
         return order.status() == OrderStatus.TIMEOUT && !order.isReopened()
                 ? new PaymentTimedOut(
@@ -90,7 +98,7 @@ final class OrderEvents {
                 cancellation.message());
     }
 
-    static OrderEvent authorized(Order order) {
+    public static OrderEvent authorized(Order order) {
         return new PaymentAuthorized(order.id(), order.version(), order.updatedAt());
     }
 
@@ -105,7 +113,7 @@ final class OrderEvents {
                 : address.place() + ", " + address.country();
     }
 
-    static OrderPaid paid(Order order, OrderSettings settings) {
+    public static OrderPaid paid(Order order, OrderSettings settings) {
         var fulfilment = settings.fulfilment();
         var wanted = order.fulfilment();
         var store =
@@ -137,7 +145,7 @@ final class OrderEvents {
     }
 
     /// @param order may be newer than the adjustment
-    static OrderEvent reduced(Order order, Adjustment adjustment) {
+    public static OrderEvent reduced(Order order, Adjustment adjustment) {
         var left =
                 order.lines().stream()
                         .map(it ->
@@ -160,7 +168,7 @@ final class OrderEvents {
     }
 
     /// @param adjustment that the refund is for; null for the refund of an order that has ended
-    static OrderEvent refunded(
+    public static OrderEvent refunded(
             Order order,
             long version,
             Refund refund,
@@ -193,7 +201,7 @@ final class OrderEvents {
                 order.basis().hasRefundedUnits() ? priced(order.linesBought()) : null);
     }
 
-    static @Nullable Long ifPositive(long amount) {
+    public static @Nullable Long ifPositive(long amount) {
         return amount > 0 ? amount : null;
     }
 
@@ -206,7 +214,7 @@ final class OrderEvents {
     }
 
     /// @param wasConfirmed whether the customer had already been told that the refund was made
-    static OrderEvent refundFailed(Order order, Refund refund, boolean wasConfirmed) {
+    public static OrderEvent refundFailed(Order order, Refund refund, boolean wasConfirmed) {
         return new OrderEvent.RefundFailed(
                 order.id(),
                 order.version(),
@@ -216,7 +224,7 @@ final class OrderEvents {
                 order.updatedAt());
     }
 
-    static OrderEvent disputed(Order order, Dispute dispute) {
+    public static OrderEvent disputed(Order order, Dispute dispute) {
         return new OrderEvent.PaymentDisputed(
                 order.id(),
                 order.version(),
@@ -226,12 +234,12 @@ final class OrderEvents {
                 order.updatedAt());
     }
 
-    static OrderEvent chargedBack(Order order, Dispute dispute, boolean inFull) {
+    public static OrderEvent chargedBack(Order order, Dispute dispute, boolean inFull) {
         return new OrderEvent.PaymentChargedBack(
                 order.id(), order.version(), dispute.amount(), inFull, order.updatedAt());
     }
 
-    static OrderEvent addressChanged(Order order, boolean byStaff, OrderSettings settings) {
+    public static OrderEvent addressChanged(Order order, boolean byStaff, OrderSettings settings) {
         return new OrderEvent.AddressChanged(
                 order.id(),
                 order.version(),
@@ -242,7 +250,7 @@ final class OrderEvents {
     }
 
     /// @param corrected whether the customer was told another carrier or number before
-    static OrderEvent shipped(Order order, Shipment shipment, boolean corrected) {
+    public static OrderEvent shipped(Order order, Shipment shipment, boolean corrected) {
         return new OrderShipped(
                 order.id(),
                 order.version(),
@@ -255,7 +263,7 @@ final class OrderEvents {
     }
 
     /// @param extended whether the order was ready before, with an earlier deadline
-    static OrderEvent ready(Order order, Store store, boolean extended) {
+    public static OrderEvent ready(Order order, Store store, boolean extended) {
         var pickup = Objects.requireNonNull(order.handover().pickup());
         return new OrderReady(
                 order.id(),

@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
 /// What one transaction has changed in an order. Every change goes through it, and it is the only
 /// place that raises the order's version: once for all changes that are stored together. Only a
 /// change that follows an event gets a further version, because consumers tell events apart by it.
-final class OrderRevision {
+@Internal
+public final class OrderRevision {
 
     private static final int LOST_VERSIONS_MAX = 1_000;
 
@@ -25,7 +26,7 @@ final class OrderRevision {
         now = time;
     }
 
-    Instant now() {
+    public Instant now() {
         if (now == null) {
             throw new IllegalStateException(
                     "an order can only change in the batch that has locked it");
@@ -34,11 +35,11 @@ final class OrderRevision {
     }
 
     /// Returns the state for a [Change#VISIBLE] change.
-    OrderState edit() {
+    public OrderState edit() {
         return edit(Change.VISIBLE);
     }
 
-    OrderState edit(Change change) {
+    public OrderState edit(Change change) {
         var time = now();
         isChanged = true;
         if (change == Change.INTERNAL) {
@@ -56,7 +57,7 @@ final class OrderRevision {
     }
 
     /// Notes a change that the customer sees in a row beside the order, such as a refund.
-    void touch() {
+    public void touch() {
         edit();
     }
 
@@ -66,7 +67,7 @@ final class OrderRevision {
     }
 
     /// Raises the version above all that a lost transaction may have published.
-    void skipLostVersions() {
+    public void skipLostVersions() {
         edit().version += LOST_VERSIONS_MAX;
     }
 
@@ -79,7 +80,7 @@ final class OrderRevision {
         return isAnnounced;
     }
 
-    enum Change {
+    public enum Change {
         /// The order gets a new version and a new time, and is announced.
         VISIBLE,
         /// The order is not announced, because it changes again within moments.

@@ -1,6 +1,11 @@
 package com.winemall.order.orders.core;
 
 import com.winemall.contracts.DeliveryRate;
+import com.winemall.order.orders.core.fulfilment.Fulfilment;
+import com.winemall.order.orders.core.fulfilment.FulfilmentSettings;
+import com.winemall.order.orders.core.payments.PaymentMode;
+import com.winemall.order.orders.core.payments.PaymentSettings;
+import com.winemall.order.orders.core.placement.Conditions;
 import com.winemall.settings.ConsumerLaw;
 import com.winemall.settings.TimesToPay;
 import com.winemall.settings.Vat;

@@ -2,6 +2,15 @@ package com.winemall.order.orders.core;
 
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.core.billing.Bill;
+import com.winemall.order.orders.core.billing.BillingBasis;
+import com.winemall.order.orders.core.fulfilment.Fulfilment;
+import com.winemall.order.orders.core.fulfilment.FulfilmentHold;
+import com.winemall.order.orders.core.fulfilment.Pickup;
+import com.winemall.order.orders.core.fulfilment.Shipment;
+import com.winemall.order.orders.core.offlinepayments.OfflinePayment;
+import com.winemall.order.orders.core.placement.Checkout;
+import com.winemall.order.orders.core.placement.Conditions;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -9,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// The part of an order that changes. The fields are public so that a stored order can be restored.
 /// Afterwards only its [Order] has this object, and only the rules change it.
 ///
-/// A new field needs a line here, an accessor in [Order] or [Handover], and two lines in
+/// A new field needs a line here, an accessor in [Order] or `Handover`, and two lines in
 /// `OrderRows`.
 public final class OrderState {
 
@@ -51,7 +60,7 @@ public final class OrderState {
 
     public @Nullable Shipment shipment;
 
-    /// The order with which the box began; null unless orders travel together. See [BoxRules].
+    /// The order with which the box began; null unless orders travel together. See `BoxRules`.
     public @Nullable OrderId boxId;
 
     /// The tracking numbers that were withdrawn, or replaced by a correction.
@@ -105,7 +114,7 @@ public final class OrderState {
     /// See [Order#isCorrected].
     public boolean isCorrected;
 
-    /// The lapsed order whose late money this one got. See [ReinstatementRules].
+    /// The lapsed order whose late money this one got. See `ReinstatementRules`.
     public @Nullable OrderId reinstates;
 
     public @Nullable OrderId reinstatedAs;

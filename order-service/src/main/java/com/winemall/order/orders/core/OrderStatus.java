@@ -44,7 +44,7 @@ public enum OrderStatus {
     }
 
     /// Whether the order is decided, not being paid, and not sent or collected.
-    boolean isCancellableAtOnce() {
+    public boolean isCancellableAtOnce() {
         return this == NOTPAYED || this == PREPARING || this == READY;
     }
 

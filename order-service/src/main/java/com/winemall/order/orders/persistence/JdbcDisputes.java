@@ -7,9 +7,9 @@ import static com.winemall.starter.database.jdbc.SqlTimes.instantOrNull;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.Disputes;
-import com.winemall.order.orders.core.OrderDispute;
-import com.winemall.order.orders.core.PaymentProvider.Dispute;
-import com.winemall.order.orders.core.PaymentProvider.DisputeStatus;
+import com.winemall.order.orders.core.payments.PaymentProvider.Dispute;
+import com.winemall.order.orders.core.payments.PaymentProvider.DisputeStatus;
+import com.winemall.order.orders.core.refunds.OrderDispute;
 import com.winemall.starter.database.jdbc.SqlTable;
 import java.sql.ResultSet;
 import java.sql.SQLException;

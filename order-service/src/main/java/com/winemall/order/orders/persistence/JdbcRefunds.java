@@ -6,9 +6,9 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.Refunds;
-import com.winemall.order.orders.core.Refund;
-import com.winemall.order.orders.core.RefundState;
-import com.winemall.order.orders.core.ReturnedMoney;
+import com.winemall.order.orders.core.refunds.Refund;
+import com.winemall.order.orders.core.refunds.RefundState;
+import com.winemall.order.orders.core.refunds.ReturnedMoney;
 import com.winemall.starter.database.jdbc.SqlTable;
 import java.time.Instant;
 import java.util.List;

@@ -6,9 +6,9 @@ import static com.winemall.starter.database.jdbc.SqlTimes.instantOrNull;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PaymentMethod;
-import com.winemall.order.orders.core.Payment;
-import com.winemall.order.orders.core.PaymentStatus;
-import com.winemall.order.orders.core.PaymentToken;
+import com.winemall.order.orders.core.payments.Payment;
+import com.winemall.order.orders.core.payments.PaymentStatus;
+import com.winemall.order.orders.core.payments.PaymentToken;
 import com.winemall.starter.database.jdbc.SqlTable;
 import java.sql.ResultSet;
 import java.sql.SQLException;

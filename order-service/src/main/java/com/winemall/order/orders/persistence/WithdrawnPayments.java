@@ -4,7 +4,7 @@ import static com.winemall.starter.database.jdbc.SqlTable.column;
 
 import com.winemall.order.orders.OrderBatchListener;
 import com.winemall.order.orders.core.OrderBatch;
-import com.winemall.order.orders.core.WithdrawnPayment;
+import com.winemall.order.orders.core.offlinepayments.WithdrawnPayment;
 import com.winemall.starter.database.jdbc.SqlTable;
 import java.util.List;
 import org.springframework.jdbc.core.simple.JdbcClient;

@@ -4,7 +4,7 @@ import com.winemall.contracts.CustomerGroupId;
 import com.winemall.contracts.PaymentMethod;
 import com.winemall.order.orders.SalePaymentMethods;
 import com.winemall.order.orders.core.Order;
-import com.winemall.order.orders.core.PaymentProvider;
+import com.winemall.order.orders.core.payments.PaymentProvider;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.OfferedMethod;
 import com.winemall.starter.web.ProblemException;

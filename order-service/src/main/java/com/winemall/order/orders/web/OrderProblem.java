@@ -2,7 +2,7 @@ package com.winemall.order.orders.web;
 
 import com.winemall.order.orders.PlaceOrder;
 import com.winemall.order.orders.core.Order;
-import com.winemall.order.orders.core.PayOrder;
+import com.winemall.order.orders.core.payments.PayOrder;
 import com.winemall.starter.web.Problem;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.idempotency.Idempotency;

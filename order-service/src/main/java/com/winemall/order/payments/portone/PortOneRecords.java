@@ -1,15 +1,15 @@
 package com.winemall.order.payments.portone;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.core.PaymentMode;
-import com.winemall.order.orders.core.PaymentProvider.Dispute;
-import com.winemall.order.orders.core.PaymentProvider.DisputeStatus;
-import com.winemall.order.orders.core.PaymentProvider.Intent;
-import com.winemall.order.orders.core.PaymentProvider.Money;
-import com.winemall.order.orders.core.PaymentProvider.RefundAnswer;
-import com.winemall.order.orders.core.PaymentProvider.RefundFailed;
-import com.winemall.order.orders.core.PaymentProvider.RefundPending;
-import com.winemall.order.orders.core.PaymentProvider.Refunded;
+import com.winemall.order.orders.core.payments.PaymentMode;
+import com.winemall.order.orders.core.payments.PaymentProvider.Dispute;
+import com.winemall.order.orders.core.payments.PaymentProvider.DisputeStatus;
+import com.winemall.order.orders.core.payments.PaymentProvider.Intent;
+import com.winemall.order.orders.core.payments.PaymentProvider.Money;
+import com.winemall.order.orders.core.payments.PaymentProvider.RefundAnswer;
+import com.winemall.order.orders.core.payments.PaymentProvider.RefundFailed;
+import com.winemall.order.orders.core.payments.PaymentProvider.RefundPending;
+import com.winemall.order.orders.core.payments.PaymentProvider.Refunded;
 import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Map;

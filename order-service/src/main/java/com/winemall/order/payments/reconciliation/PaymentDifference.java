@@ -2,11 +2,11 @@ package com.winemall.order.payments.reconciliation;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.core.Payment;
-import com.winemall.order.orders.core.PaymentMode;
-import com.winemall.order.orders.core.PaymentProvider.LedgerEntry;
-import com.winemall.order.orders.core.PaymentProvider.Money;
-import com.winemall.order.orders.core.PaymentStatus;
+import com.winemall.order.orders.core.payments.Payment;
+import com.winemall.order.orders.core.payments.PaymentMode;
+import com.winemall.order.orders.core.payments.PaymentProvider.LedgerEntry;
+import com.winemall.order.orders.core.payments.PaymentProvider.Money;
+import com.winemall.order.orders.core.payments.PaymentStatus;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

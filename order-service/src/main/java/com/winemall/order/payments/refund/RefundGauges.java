@@ -1,7 +1,7 @@
 package com.winemall.order.payments.refund;
 
 import com.winemall.order.orders.Refunds;
-import com.winemall.order.orders.core.RefundState;
+import com.winemall.order.orders.core.refunds.RefundState;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;

@@ -1,11 +1,11 @@
 package com.winemall.order.payments.webhook;
 
-import com.winemall.order.orders.core.PaymentProvider;
-import com.winemall.order.orders.core.PaymentProvider.About;
-import com.winemall.order.orders.core.PaymentProvider.BadSignature;
-import com.winemall.order.orders.core.PaymentProvider.DisputeOpened;
-import com.winemall.order.orders.core.PaymentProvider.Irrelevant;
-import com.winemall.order.orders.core.PaymentProvider.Unknown;
+import com.winemall.order.orders.core.payments.PaymentProvider;
+import com.winemall.order.orders.core.payments.PaymentProvider.About;
+import com.winemall.order.orders.core.payments.PaymentProvider.BadSignature;
+import com.winemall.order.orders.core.payments.PaymentProvider.DisputeOpened;
+import com.winemall.order.orders.core.payments.PaymentProvider.Irrelevant;
+import com.winemall.order.orders.core.payments.PaymentProvider.Unknown;
 import com.winemall.order.orders.web.OrderProblem;
 import com.winemall.starter.web.ProblemException;
 import io.swagger.v3.oas.annotations.Operation;

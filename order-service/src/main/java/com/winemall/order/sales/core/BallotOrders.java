@@ -4,7 +4,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.order.orders.core.Order;
-import com.winemall.order.orders.core.OrderOrigin;
+import com.winemall.order.orders.core.placement.OrderOrigin;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

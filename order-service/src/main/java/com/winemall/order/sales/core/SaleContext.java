@@ -2,9 +2,9 @@ package com.winemall.order.sales.core;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
-import com.winemall.order.orders.core.ClosedDays;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderTimes;
+import com.winemall.order.orders.core.deadlines.ClosedDays;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;

@@ -1,7 +1,7 @@
 package com.winemall.order.sales.review;
 
 import com.winemall.contracts.SaleId;
-import com.winemall.order.orders.core.Fulfilment;
+import com.winemall.order.orders.core.fulfilment.Fulfilment;
 import com.winemall.starter.secret.Sha256;
 import java.text.Normalizer;
 import java.util.HexFormat;

@@ -17,11 +17,33 @@ import com.winemall.contracts.outcome.OrderOutcome;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
 import com.winemall.contracts.outcome.OrderOutcome.OrderStockCommitted;
-import com.winemall.order.orders.core.PaymentProvider.Answer;
-import com.winemall.order.orders.core.PaymentProvider.Authorized;
-import com.winemall.order.orders.core.PaymentProvider.Captured;
-import com.winemall.order.orders.core.PaymentProvider.Dispute;
-import com.winemall.order.orders.core.PaymentProvider.DisputeStatus;
+import com.winemall.order.orders.core.adjustments.AdjustOrder;
+import com.winemall.order.orders.core.adjustments.Adjustment;
+import com.winemall.order.orders.core.adjustments.AdjustmentId;
+import com.winemall.order.orders.core.billing.LineItem;
+import com.winemall.order.orders.core.deadlines.ClosedDays;
+import com.winemall.order.orders.core.deadlines.PaymentExtension;
+import com.winemall.order.orders.core.fulfilment.Fulfilment;
+import com.winemall.order.orders.core.fulfilment.FulfilmentSettings;
+import com.winemall.order.orders.core.fulfilment.Shipment;
+import com.winemall.order.orders.core.fulfilment.Store;
+import com.winemall.order.orders.core.fulfilment.StoreId;
+import com.winemall.order.orders.core.payments.Payment;
+import com.winemall.order.orders.core.payments.PaymentMode;
+import com.winemall.order.orders.core.payments.PaymentProvider.Answer;
+import com.winemall.order.orders.core.payments.PaymentProvider.Authorized;
+import com.winemall.order.orders.core.payments.PaymentProvider.Captured;
+import com.winemall.order.orders.core.payments.PaymentProvider.Dispute;
+import com.winemall.order.orders.core.payments.PaymentProvider.DisputeStatus;
+import com.winemall.order.orders.core.payments.PaymentSettings;
+import com.winemall.order.orders.core.payments.PaymentToken;
+import com.winemall.order.orders.core.placement.Checkout;
+import com.winemall.order.orders.core.placement.OrderOrigin;
+import com.winemall.order.orders.core.placement.Placement;
+import com.winemall.order.orders.core.refunds.OrderDispute;
+import com.winemall.order.orders.core.refunds.Refund;
+import com.winemall.order.orders.core.returns.Withdrawal;
+import com.winemall.order.orders.core.returns.WithdrawalRules;
 import com.winemall.settings.ConsumerLaw;
 import com.winemall.settings.Tariff;
 import com.winemall.settings.TimesToPay;
@@ -46,57 +68,57 @@ import org.springframework.util.ReflectionUtils;
 public final class StoredOrder {
 
     public static final OrderTimes TIMES = OrderTimes.STANDARD;
-    static final TimesToPay TIMES_TO_PAY =
+    public static final TimesToPay TIMES_TO_PAY =
             new TimesToPay(Duration.ofMinutes(5), Duration.ofMinutes(10));
-    static final PaymentSettings PAYMENTS = new PaymentSettings(100, Duration.ofMinutes(10));
-    static final Instant NOON = Instant.parse("2026-03-01T12:00:00Z");
-    static final Instant DUE = NOON.plus(TIMES_TO_PAY.paymentWindow());
-    static final OrderId ID = new OrderId(new UUID(0, 1));
-    static final CustomerId CUSTOMER = new CustomerId(new UUID(0, 2));
-    static final ProductId ALMAVIVA = new ProductId(new UUID(0, 3));
-    static final ProductId BAROLO = new ProductId(new UUID(0, 4));
-    static final long TOTAL = 79_000;
-    static final PaymentMode WON = new PaymentMode("KRW", false);
-    static final PaymentToken CARD = new PaymentToken("tok_ok");
-    static final Order.Cancellation BY_CUSTOMER =
+    public static final PaymentSettings PAYMENTS = new PaymentSettings(100, Duration.ofMinutes(10));
+    public static final Instant NOON = Instant.parse("2026-03-01T12:00:00Z");
+    public static final Instant DUE = NOON.plus(TIMES_TO_PAY.paymentWindow());
+    public static final OrderId ID = new OrderId(new UUID(0, 1));
+    public static final CustomerId CUSTOMER = new CustomerId(new UUID(0, 2));
+    public static final ProductId ALMAVIVA = new ProductId(new UUID(0, 3));
+    public static final ProductId BAROLO = new ProductId(new UUID(0, 4));
+    public static final long TOTAL = 79_000;
+    public static final PaymentMode WON = new PaymentMode("KRW", false);
+    public static final PaymentToken CARD = new PaymentToken("tok_ok");
+    public static final Order.Cancellation BY_CUSTOMER =
             new Order.Cancellation(CancelReason.CUSTOMER_REQUEST, "changed my mind");
-    static final Order.Cancellation BY_STAFF =
+    public static final Order.Cancellation BY_STAFF =
             new Order.Cancellation(CancelReason.OPERATOR, "broken");
-    static final ConsumerLaw LAW = new ConsumerLaw("KR", ZoneOffset.UTC, 7);
-    static final Shipment PARCEL = new Shipment("Vine Post", "1");
-    static final LocalizedText SEOUL = LocalizedText.of("Seoul", "서울");
-    static final Store STORE =
+    public static final ConsumerLaw LAW = new ConsumerLaw("KR", ZoneOffset.UTC, 7);
+    public static final Shipment PARCEL = new Shipment("Vine Post", "1");
+    public static final LocalizedText SEOUL = LocalizedText.of("Seoul", "서울");
+    public static final Store STORE =
             new Store(new StoreId(new UUID(1, 1)), SEOUL, SEOUL, SEOUL, "104-81-00000");
-    static final Fulfilment TO_ADDRESS =
+    public static final Fulfilment TO_ADDRESS =
             Fulfilment.delivery(new Fulfilment.Address("Kim", "010", "04524", "Seoul", null, "KR"));
 
-    Instant now = NOON;
-    PaymentMode mode = WON;
-    Vat vat = new Vat(null);
-    FulfilmentSettings fulfilment =
+    public Instant now = NOON;
+    public PaymentMode mode = WON;
+    public Vat vat = new Vat(null);
+    public FulfilmentSettings fulfilment =
             new FulfilmentSettings(
                     true,
                     true,
                     Duration.ofDays(14),
                     List.of(STORE),
                     Tariff.flat(3_000, 100_000L, List.of()));
-    Order order;
-    Payment payment;
+    public Order order;
+    public Payment payment;
 
     /// Of the last change.
-    OrderBatch batch;
+    public OrderBatch batch;
 
-    final Map<AdjustmentId, Adjustment> adjustments = new LinkedHashMap<>();
-    final Map<UUID, Refund> refunds = new LinkedHashMap<>();
-    final Map<String, OrderDispute> disputes = new LinkedHashMap<>();
-    final Map<UUID, Withdrawal> withdrawals = new LinkedHashMap<>();
-    final Map<OrderId, Order> replacements = new LinkedHashMap<>();
+    public final Map<AdjustmentId, Adjustment> adjustments = new LinkedHashMap<>();
+    public final Map<UUID, Refund> refunds = new LinkedHashMap<>();
+    public final Map<String, OrderDispute> disputes = new LinkedHashMap<>();
+    public final Map<UUID, Withdrawal> withdrawals = new LinkedHashMap<>();
+    public final Map<OrderId, Order> replacements = new LinkedHashMap<>();
 
     /// Null unless this order is a replacement.
-    StoredOrder replaced;
+    public StoredOrder replaced;
 
-    ClosedDays closedDays = ClosedDays.NONE;
-    boolean isShippingStopped;
+    public ClosedDays closedDays = ClosedDays.NONE;
+    public boolean isShippingStopped;
 
     /// The orders of the same shop, this one included. Rules can change those in its box.
     private List<StoredOrder> neighbours = new ArrayList<>(List.of(this));
@@ -104,15 +126,15 @@ public final class StoredOrder {
     private PaymentExtension extension;
     private int ids;
 
-    StoredOrder(Order order) {
+    public StoredOrder(Order order) {
         this.order = order;
     }
 
-    static StoredOrder anOrder() {
+    public static StoredOrder anOrder() {
         return anOrder(null);
     }
 
-    static StoredOrder anOrder(Fulfilment wanted) {
+    public static StoredOrder anOrder(Fulfilment wanted) {
         var lines =
                 List.of(LineItem.ordered(ALMAVIVA, 2, 29_000L), LineItem.ordered(BAROLO, 1, null));
         return new StoredOrder(
@@ -131,12 +153,12 @@ public final class StoredOrder {
     /// from 100,000 won.
     ///
     /// @param couponMinimum null if the coupon has none
-    static StoredOrder anOrderOf(
+    public static StoredOrder anOrderOf(
             Fulfilment wanted, long discount, Long couponMinimum, PricedLine... lines) {
         return anOrder(wanted).priced(discount, couponMinimum, lines);
     }
 
-    StoredOrder priced(long discount, Long couponMinimum, PricedLine... lines) {
+    public StoredOrder priced(long discount, Long couponMinimum, PricedLine... lines) {
         long subtotal = Stream.of(lines).mapToLong(it -> it.unitPrice() * it.quantity()).sum();
         long deliveryCost = order.fulfilment().address() != null && subtotal < 100_000 ? 3_000 : 0;
         return after(
@@ -156,15 +178,15 @@ public final class StoredOrder {
                         null));
     }
 
-    static PricedLine almaviva(int quantity, long price) {
+    public static PricedLine almaviva(int quantity, long price) {
         return new PricedLine(ALMAVIVA, LocalizedText.of("Almaviva"), price, quantity);
     }
 
-    static PricedLine barolo(int quantity, long price) {
+    public static PricedLine barolo(int quantity, long price) {
         return new PricedLine(BAROLO, LocalizedText.of("Barolo"), price, quantity);
     }
 
-    static StoredOrder anOrderOfAnEvent(WhenOutOfStock whenOutOfStock) {
+    public static StoredOrder anOrderOfAnEvent(WhenOutOfStock whenOutOfStock) {
         return new StoredOrder(
                 Order.ofSale(
                         ID,
@@ -183,7 +205,7 @@ public final class StoredOrder {
     }
 
     /// Its customer has ten minutes to pay.
-    static StoredOrder aWinOfABallot() {
+    public static StoredOrder aWinOfABallot() {
         var terms =
                 new Placement.Terms(
                         OrderOrigin.BALLOT,
@@ -201,7 +223,7 @@ public final class StoredOrder {
                         NOON));
     }
 
-    StoredOrder copy() {
+    public StoredOrder copy() {
         var copy = new StoredOrder(order);
         copy.now = now;
         copy.mode = mode;
@@ -218,19 +240,19 @@ public final class StoredOrder {
         return copy;
     }
 
-    StoredOrder beside(StoredOrder other) {
+    public StoredOrder beside(StoredOrder other) {
         neighbours = other.neighbours;
         neighbours.add(this);
         return this;
     }
 
     /// One transaction.
-    <R> R change(Function<LockedOrder, R> rule) {
+    public <R> R change(Function<LockedOrder, R> rule) {
         return changeWith(this, rule);
     }
 
     /// One transaction that has locked another order, too.
-    <R> R changeWith(StoredOrder other, Function<LockedOrder, R> rule) {
+    public <R> R changeWith(StoredOrder other, Function<LockedOrder, R> rule) {
         var settings = new OrderSettings(TIMES, TIMES_TO_PAY, fulfilment, PAYMENTS, mode, LAW, vat);
         if (!order.isPlaced()) {
             order.agree(settings.conditions(order.fulfilment()));
@@ -279,7 +301,7 @@ public final class StoredOrder {
         return neighbours.stream().filter(it -> it.order.id().equals(id)).findAny().orElseThrow();
     }
 
-    StoredOrder then(Consumer<LockedOrder> rule) {
+    public StoredOrder then(Consumer<LockedOrder> rule) {
         change(locked -> {
             rule.accept(locked);
             return locked;
@@ -287,64 +309,64 @@ public final class StoredOrder {
         return this;
     }
 
-    StoredOrder at(Instant time) {
+    public StoredOrder at(Instant time) {
         now = time;
         return this;
     }
 
-    StoredOrder after(OrderOutcome outcome) {
+    public StoredOrder after(OrderOutcome outcome) {
         return then(it -> it.apply(outcome));
     }
 
-    StoredOrder answered(Answer answer) {
+    public StoredOrder answered(Answer answer) {
         return then(it -> it.payment().settle(payment, answer));
     }
 
-    StoredOrder accepted() {
+    public StoredOrder accepted() {
         return after(completed(2, 1_000, 0));
     }
 
-    StoredOrder paying() {
+    public StoredOrder paying() {
         if (order.status().isUndecided()) {
             accepted();
         }
         return then(it -> assertThat(it.payment().start(CARD)).isPresent());
     }
 
-    StoredOrder authorized() {
+    public StoredOrder authorized() {
         return paying().answered(new Authorized("pay_1"));
     }
 
-    StoredOrder committed() {
+    public StoredOrder committed() {
         return after(new OrderStockCommitted(ID, 5, CUSTOMER));
     }
 
-    StoredOrder paid() {
+    public StoredOrder paid() {
         return authorized().committed().answered(new Captured());
     }
 
-    StoredOrder delivered() {
+    public StoredOrder delivered() {
         return paid().then(it -> it.fulfilment().ship(PARCEL))
                 .then(it -> it.fulfilment().deliver());
     }
 
-    StoredOrder cancelled() {
+    public StoredOrder cancelled() {
         return then(it -> it.cancel(BY_CUSTOMER));
     }
 
-    StoredOrder due() {
+    public StoredOrder due() {
         return at(order.dueAt()).then(LockedOrder::handleDue);
     }
 
-    StoredOrder disputed(Dispute dispute) {
+    public StoredOrder disputed(Dispute dispute) {
         return then(it -> it.disputes().update(List.of(dispute)));
     }
 
-    AdjustOrder.Outcome cancel(Order.Cancellation why, ProductId wine, int quantity) {
+    public AdjustOrder.Outcome cancel(Order.Cancellation why, ProductId wine, int quantity) {
         return change(it -> it.adjustments().cancel(List.of(new OrderLine(wine, quantity)), why));
     }
 
-    AdjustOrder.Outcome refund(ProductId wine, int quantity, boolean restock) {
+    public AdjustOrder.Outcome refund(ProductId wine, int quantity, boolean restock) {
         var wanted =
                 new AdjustOrder(
                         List.of(new OrderLine(wine, quantity)), null, "cork", "Sorry.", restock);
@@ -352,13 +374,13 @@ public final class StoredOrder {
     }
 
     /// Returns the id of the withdrawal.
-    UUID announce(ProductId wine, int quantity) {
+    public UUID announce(ProductId wine, int quantity) {
         var outcome =
                 change(it -> it.withdrawals().request(wine, quantity, ReturnReason.CHANGED_MIND));
         return ((WithdrawalRules.Outcome.Done) outcome).withdrawal().id();
     }
 
-    WithdrawalRules.Outcome receive(
+    public WithdrawalRules.Outcome receive(
             UUID withdrawal, Integer quantity, long deduction, boolean restock) {
         return change(it ->
                 it.withdrawals()
@@ -368,24 +390,24 @@ public final class StoredOrder {
     }
 
     /// Closes the shop between these days after [#NOON], and goes to the first of them.
-    StoredOrder closed(int fromDay, int untilDay) {
+    public StoredOrder closed(int fromDay, int untilDay) {
         var periods = new ArrayList<>(closedDays.periods());
         periods.add(new ClosedDays.Period(day(fromDay), day(untilDay)));
         closedDays = new ClosedDays(periods);
         return at(day(fromDay));
     }
 
-    static Instant day(int afterNoon) {
+    public static Instant day(int afterNoon) {
         return NOON.plus(Duration.ofDays(afterNoon));
     }
 
     /// The only event of the last change.
-    <E extends OrderEvent> E event(Class<E> type) {
+    public <E extends OrderEvent> E event(Class<E> type) {
         assertThat(batch.events()).hasSize(1);
         return type.cast(batch.events().getFirst());
     }
 
-    void assertUnchanged() {
+    public void assertUnchanged() {
         assertThat(
                         List.of(
                                 batch.changedOrders(),
@@ -400,7 +422,7 @@ public final class StoredOrder {
                 .allMatch(List::isEmpty);
     }
 
-    static OrderCompleted completed(long version, long discount, long deliveryCost) {
+    public static OrderCompleted completed(long version, long discount, long deliveryCost) {
         var lines =
                 List.of(
                         new PricedLine(ALMAVIVA, LocalizedText.of("Almaviva"), 30_000, 2),
@@ -421,11 +443,11 @@ public final class StoredOrder {
                 null);
     }
 
-    static OrderCanceled canceled(long version, CancelReason reason) {
+    public static OrderCanceled canceled(long version, CancelReason reason) {
         return new OrderCanceled(ID, version, CUSTOMER, reason, List.of(), null, null, NOON);
     }
 
-    static Dispute dispute(DisputeStatus status) {
+    public static Dispute dispute(DisputeStatus status) {
         return new Dispute("dp_1", status, TOTAL, "fraudulent", DUE, NOON);
     }
 

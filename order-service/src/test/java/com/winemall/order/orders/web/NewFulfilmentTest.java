@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.assertj.core.api.InstanceOfAssertFactories.list;
 
 import com.winemall.contracts.LocalizedText;
-import com.winemall.order.orders.core.Fulfilment;
-import com.winemall.order.orders.core.FulfilmentSettings;
-import com.winemall.order.orders.core.Store;
-import com.winemall.order.orders.core.StoreId;
+import com.winemall.order.orders.core.fulfilment.Fulfilment;
+import com.winemall.order.orders.core.fulfilment.FulfilmentSettings;
+import com.winemall.order.orders.core.fulfilment.Store;
+import com.winemall.order.orders.core.fulfilment.StoreId;
 import com.winemall.settings.Tariff;
 import com.winemall.starter.web.InvalidField;
 import com.winemall.starter.web.ProblemException;

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PaymentMethod;
-import com.winemall.order.orders.core.Payment;
-import com.winemall.order.orders.core.PaymentMode;
-import com.winemall.order.orders.core.PaymentProvider.LedgerEntry;
-import com.winemall.order.orders.core.PaymentProvider.Money;
-import com.winemall.order.orders.core.PaymentStatus;
+import com.winemall.order.orders.core.payments.Payment;
+import com.winemall.order.orders.core.payments.PaymentMode;
+import com.winemall.order.orders.core.payments.PaymentProvider.LedgerEntry;
+import com.winemall.order.orders.core.payments.PaymentProvider.Money;
+import com.winemall.order.orders.core.payments.PaymentStatus;
 import com.winemall.order.payments.reconciliation.PaymentDifference.Kind;
 import java.time.Instant;
 import java.util.Optional;

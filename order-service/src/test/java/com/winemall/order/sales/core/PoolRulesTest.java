@@ -20,7 +20,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.product.AllotmentCommand.AllotStock;
 import com.winemall.contracts.reply.AllotmentReply.StockAllotted;
 import com.winemall.order.orders.core.Order;
-import com.winemall.order.orders.core.OrderOrigin;
+import com.winemall.order.orders.core.placement.OrderOrigin;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

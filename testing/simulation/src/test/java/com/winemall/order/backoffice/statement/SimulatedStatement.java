@@ -1,10 +1,10 @@
 package com.winemall.order.backoffice.statement;
 
 import com.winemall.contracts.PaymentMethod;
-import com.winemall.order.orders.core.Adjustment;
 import com.winemall.order.orders.core.Order;
-import com.winemall.order.orders.core.ReturnedMoney;
-import com.winemall.order.orders.core.WithdrawnPayment;
+import com.winemall.order.orders.core.adjustments.Adjustment;
+import com.winemall.order.orders.core.offlinepayments.WithdrawnPayment;
+import com.winemall.order.orders.core.refunds.ReturnedMoney;
 import java.time.Instant;
 import java.util.List;
 

@@ -1,0 +1,102 @@
+package com.winemall.order.orders.core.billing;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.OrderLine;
+import com.winemall.order.orders.core.Internal;
+import com.winemall.order.orders.core.adjustments.AdjustOrder.AmountFor;
+import java.util.List;
+import java.util.Optional;
+
+/// A change of one order, as what its box owes before and after it. Amounts are in minor units.
+///
+/// @param discountLost by how much the kept wines cost more than if the change were the shop's
+///   fault
+/// @param granted what staff refund beyond the worth of the removed units
+@Internal
+public record BillChange(OrderId id, Box before, Box after, long discountLost, long granted) {
+
+    /// @param byCustomer those of the units that the customer gives up; the others are the shop's
+    ///   fault
+    public static BillChange without(
+            Box before, OrderId id, List<OrderLine> units, List<OrderLine> byCustomer) {
+        var member = before.member(id);
+        if (member.basis().keepsNothing() && !units.isEmpty()) {
+            // An order that has ended still shows its lines, but has nothing to give up.
+            return new BillChange(id, before, before, 0, 0);
+        }
+        var after = before.after(member.without(units, byCustomer));
+        long lost =
+                after.member(id).bill().wines() - member.without(units, List.of()).wines().total();
+        return new BillChange(id, before, after, Math.max(0, lost), 0);
+    }
+
+    /// Returns the difference if staff refund another amount. What they refund less is a deduction.
+    /// What they refund more is goodwill, and beyond the order's total it returns earlier
+    /// deductions.
+    ///
+    /// @return empty if the amount is for a wine or for the delivery, and that costs less
+    public Optional<BillChange> refunding(long wanted, AmountFor subject) {
+        long excess = wanted - refund();
+        long goodwill =
+                Math.clamp(
+                        excess,
+                        0,
+                        subject instanceof AmountFor.WholeOrder
+                                ? billAfter().total()
+                                : Long.MAX_VALUE);
+        var member = after.member(id);
+        long beyondWines =
+                subject instanceof AmountFor.WholeOrder
+                        ? Math.max(0, goodwill - billAfter().wines())
+                        : 0;
+        var basis =
+                member.basis()
+                        .plusGoodwill(goodwill - beyondWines, subject)
+                        .plusGoodwill(beyondWines, new AmountFor.Delivery())
+                        .plusDeduction(goodwill - excess);
+        return Optional.of(
+                        new BillChange(
+                                id,
+                                before,
+                                after.after(member.with(basis)),
+                                discountLost,
+                                goodwill))
+                .filter(it -> it.refund() == wanted);
+    }
+
+    Bill billBefore() {
+        return before.member(id).bill();
+    }
+
+    public Bill billAfter() {
+        return after.member(id).bill();
+    }
+
+    public long refund() {
+        return before.member(id).isPaid()
+                ? billBefore().total() - billAfter().total() - retained()
+                : 0;
+    }
+
+    long retained() {
+        return after.member(id).basis().deducted() - before.member(id).basis().deducted();
+    }
+
+    /// Returns by how much the rest has become dearer, as far as staff have not made up for it.
+    long repriced() {
+        return Math.max(0, discountLost + deliveryCostAdded() - granted);
+    }
+
+    private long deliveryCostAdded() {
+        return Math.max(0, billAfter().deliveryCost() - billBefore().deliveryCost());
+    }
+
+    public Quote quote() {
+        return new Quote(
+                refund(),
+                billAfter().total(),
+                discountLost,
+                deliveryCostAdded(),
+                before.member(id).isPaid() ? after.shortfallAgainst(before) : 0);
+    }
+}

@@ -1,0 +1,115 @@
+package com.winemall.order.orders.core.billing;
+
+import com.winemall.order.orders.core.Internal;
+import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.OrderBatch;
+import com.winemall.order.orders.core.adjustments.Adjustment;
+import com.winemall.order.orders.core.adjustments.AdjustmentId;
+import com.winemall.order.orders.core.refunds.RefundRules;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Stores what [Box] has computed, and refunds each order what it owes less than before.
+@Internal
+public record BillingRules(Order order, OrderBatch batch) {
+
+    /// Returns this order's box as it is now. Its other orders are locked from now on.
+    public Box box() {
+        return Box.of(
+                Stream.concat(Stream.of(order), batch.othersInBoxOf(order).stream()).toList());
+    }
+
+    /// Is called when the order has joined a box, and when its payment has succeeded or failed.
+    public void repriceBox() {
+        if (order.handover().boxId() != null) {
+            var before = box();
+            var after = before.after(before.member(order.id()));
+            settleOthers(before, after);
+            settle(before, after);
+        }
+    }
+
+    /// Is called before the order ends. It keeps its bill, and its last refund returns all its
+    /// money. Only its customer's wish can leave a part for the delivery of the rest of its box.
+    public void orderEnds(boolean isCustomersChoice) {
+        if (!order.status().isPaid()) {
+            return;
+        }
+        var before = box();
+        var member = before.member(order.id());
+        var units = order.linesLeft().stream().map(LineItem::toOrderLine).toList();
+        var after =
+                before.after(
+                        isCustomersChoice
+                                ? member.without(units, units)
+                                : member.without(units, List.of()).with(member.bill().emptied()));
+        order.setBasis(after.member(order.id()).basis());
+        order.keepForBox(after.member(order.id()).bill().total());
+        settleOthers(before, after);
+    }
+
+    public void settleOthers(Box before, Box after) {
+        for (var member : after.members()) {
+            if (!member.id().equals(order.id())) {
+                new BillingRules(batch.get(member.id()).order(), batch).settle(before, after);
+            }
+        }
+    }
+
+    /// Applies a change of the box that leaves this order its units.
+    private void settle(Box before, Box after) {
+        if (!after.member(order.id()).equals(before.member(order.id()))) {
+            store(after.member(order.id()));
+            var difference = new BillChange(order.id(), before, after, 0, 0);
+            if (difference.refund() > 0) {
+                batch.adjustments.put(refund(difference, List.of(), null, null));
+            }
+        }
+    }
+
+    public void store(BoxMember owed) {
+        order.setBasis(owed.basis());
+        if (order.status().isEnded()) {
+            order.keepForBox(owed.bill().total());
+        } else {
+            order.setBill(owed.bill());
+        }
+    }
+
+    /// Requests the refund of a difference, and returns its adjustment for the caller to store.
+    public Adjustment refund(
+            BillChange difference,
+            List<LineItem> removed,
+            @Nullable String reason,
+            @Nullable String message) {
+        var id = new AdjustmentId(batch.ids.get());
+        long amount = difference.refund();
+        if (amount > 0) {
+            var payment = Objects.requireNonNull(batch.payments.find(order));
+            if (order.status().hasLeft()
+                    && amount == payment.rest()
+                    && !order.basis().keepsUnitsWithoutGoodwill()) {
+                order.markRefunded();
+            }
+            batch.payments.put(payment.partlyRefunded(amount, batch.now));
+            new RefundRules(order, batch).request(id.value(), amount);
+        }
+        return new Adjustment(
+                id,
+                order.id(),
+                order.version(),
+                removed,
+                difference.billBefore(),
+                difference.billAfter(),
+                amount,
+                difference.retained(),
+                difference.repriced(),
+                reason,
+                message,
+                batch.now,
+                null,
+                null);
+    }
+}

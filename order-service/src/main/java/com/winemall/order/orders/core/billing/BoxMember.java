@@ -1,0 +1,125 @@
+package com.winemall.order.orders.core.billing;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.OrderLine;
+import com.winemall.order.orders.core.Internal;
+import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.OrderStatus;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/// An order as [Box] sees it, and the price of its wines. Amounts are in minor units.
+///
+/// @param bill the last one that was computed. A paid order cannot owe more than its total
+/// @param price of the wines before the goodwill for the whole order. It may take a search, and is
+///   therefore computed once for a basis
+@Internal
+public record BoxMember(OrderId id, Stage stage, BillingBasis basis, Bill bill, long price) {
+
+    BoxMember(OrderId id, Stage stage, BillingBasis basis, Bill bill) {
+        this(id, stage, basis, bill, new BoxMember(id, stage, basis, bill, 0).lowestPrice());
+    }
+
+    public static BoxMember of(Order order) {
+        var status = order.status();
+        var basis = order.basis().completedBy(order.bill());
+        if (status.isEnded()) {
+            return new BoxMember(
+                    order.id(),
+                    basis.hasRefundedUnits() ? Stage.PAID : Stage.FIXED,
+                    basis,
+                    order.bill().emptied().withDeliveryCost(order.keptForBox()));
+        }
+        var unpaid = status == OrderStatus.NOTPAYED ? Stage.UNPAID : Stage.FIXED;
+        return new BoxMember(
+                order.id(), status.isPaid() ? Stage.PAID : unpaid, basis, order.bill());
+    }
+
+    BoxMember with(BillingBasis next) {
+        return next.equals(basis) ? this : new BoxMember(id, stage, next, bill);
+    }
+
+    BoxMember with(Bill next) {
+        return new BoxMember(id, stage, basis, next, price);
+    }
+
+    /// @param byCustomer those of the units that the customer gives up
+    BoxMember without(List<OrderLine> units, List<OrderLine> byCustomer) {
+        return with(basis.without(units, byCustomer, isPaid()));
+    }
+
+    boolean isPaid() {
+        return stage == Stage.PAID;
+    }
+
+    public UnitTotals kept() {
+        return bill.lines().stream()
+                .map(this::keptOf)
+                .reduce(UnitTotals.NONE, UnitTotals::plus)
+                .withCouponFrom(basis.couponMinimum());
+    }
+
+    private UnitTotals keptOf(LineItem item) {
+        var facts = basis.lineOf(item.productId());
+        return UnitTotals.of(item, facts, facts.kept());
+    }
+
+    /// Returns what the customer would have after giving up fewer of the paid units.
+    List<UnitTotals> alternatives() {
+        return UnitTotals.combinations(bill.lines().stream().map(this::alternativesOf)).stream()
+                .map(it -> it.withCouponFrom(basis.couponMinimum()))
+                .toList();
+    }
+
+    private List<UnitTotals> alternativesOf(LineItem item) {
+        var facts = basis.lineOf(item.productId());
+        return IntStream.rangeClosed(0, facts.givenUp())
+                .mapToObj(units -> UnitTotals.of(item, facts, facts.kept() + units))
+                .toList();
+    }
+
+    /// Keeping fewer units never costs more than keeping more of them would.
+    private long lowestPrice() {
+        var kept = kept();
+        return kept.counted() >= basis.couponMinimum() || kept.price() == 0
+                ? kept.price()
+                : alternatives().stream().mapToLong(UnitTotals::price).min().orElseThrow();
+    }
+
+    boolean hasCouponLapsed() {
+        var kept = kept();
+        return basis.couponLapsed()
+                || (kept.bottles() > 0
+                        && kept.counted() < basis.couponMinimum()
+                        && price() == kept.price());
+    }
+
+    /// Returns the bill of the kept wines, without delivery.
+    Bill wines() {
+
+        var withCoupon = Bill.of(bill.lines().stream().map(this::withCoupon).toList(), 0);
+        var lines =
+                DiscountShares.remove(
+                        withCoupon.lines(),
+                        price - withCoupon.total(),
+                        it -> keptOf(it).priceWithoutCoupon() - it.price());
+        if (hasCouponLapsed()) {
+            lines = lines.stream().map(LineItem::withDiscountAsGoodwill).toList();
+        }
+        return Bill.of(DiscountShares.addGoodwill(lines, Math.min(basis.goodwill(), price)), 0);
+    }
+
+    private LineItem withCoupon(LineItem item) {
+        var facts = basis.lineOf(item.productId());
+        var line = item.withUnits(facts.kept()).plusCouponShare(facts.couponShareOf(facts.kept()));
+        return line.plusGoodwill(Math.min(facts.goodwill(), line.price()));
+    }
+
+    enum Stage {
+        UNPAID,
+        /// The order was paid. It may have ended since, and then keeps no units.
+        PAID,
+        /// The bill cannot change: the order has no prices yet, is being paid, or has ended unpaid.
+        FIXED
+    }
+}

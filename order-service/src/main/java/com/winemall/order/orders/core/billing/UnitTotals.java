@@ -1,0 +1,63 @@
+package com.winemall.order.orders.core.billing;
+
+import com.winemall.contracts.Bottles;
+import com.winemall.contracts.DeliveryRate;
+import com.winemall.order.orders.core.Internal;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Units that a customer keeps or could have kept, as the sums on which their price depends.
+/// Amounts are in minor units.
+///
+/// @param counted the subtotal that is compared with the minimums. It includes the units that are
+///   missing through the shop's fault
+@Internal
+public record UnitTotals(long counted, int bottles, long price, long priceWithoutCoupon) {
+
+    static final UnitTotals NONE = new UnitTotals(0, 0, 0, 0);
+
+    /// The most sums that are formed for one list. It suffices for twelve returned units.
+    private static final int COMBINATIONS_MAX = 4_096;
+
+    /// Goodwill stays with these units in full, so the others are worth what was paid for them.
+    static UnitTotals of(LineItem item, BillingBasis.Line facts, int units) {
+        var line = item.withUnits(units);
+        return new UnitTotals(
+                item.withUnits(units + facts.shopsFault()).amount(),
+                line.bottles().count(),
+                Math.max(0, line.amount() - facts.goodwill() - facts.couponShareOf(units)),
+                Math.max(0, line.amount() - facts.goodwill()));
+    }
+
+    /// Returns the sums that result from taking one selection of each list. If there are too many,
+    /// the sequence of the lists decides which are left out. The sum of the first selection of each
+    /// list is always included.
+    static List<UnitTotals> combinations(Stream<List<UnitTotals>> choices) {
+        return choices.reduce(
+                List.of(NONE),
+                (sums, next) ->
+                        sums.stream()
+                                .flatMap(sum -> next.stream().map(sum::plus))
+                                .limit(COMBINATIONS_MAX)
+                                .distinct()
+                                .toList());
+    }
+
+    UnitTotals plus(UnitTotals other) {
+        return new UnitTotals(
+                counted + other.counted,
+                bottles + other.bottles,
+                price + other.price,
+                priceWithoutCoupon + other.priceWithoutCoupon);
+    }
+
+    UnitTotals withCouponFrom(long minimum) {
+        return counted < minimum
+                ? new UnitTotals(counted, bottles, priceWithoutCoupon, priceWithoutCoupon)
+                : this;
+    }
+
+    public long deliveryAt(DeliveryRate rate) {
+        return rate.costOf(new Bottles(bottles), counted);
+    }
+}

@@ -1,0 +1,198 @@
+package com.winemall.order.orders.core.deadlines;
+
+import com.winemall.contracts.QuietHours;
+import com.winemall.order.orders.core.Internal;
+import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.OrderBatch;
+import com.winemall.order.orders.core.OrderEvents;
+import com.winemall.order.orders.core.OrderStatus;
+import com.winemall.order.orders.core.deadlines.ExtensionRules.Outcome;
+import com.winemall.order.orders.core.fulfilment.FulfilmentHold;
+import com.winemall.order.orders.core.fulfilment.Pickup;
+import com.winemall.order.orders.core.placement.OrderOrigin;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// Moves the deadline to pay or to collect an order if its customer cannot use the time, or if
+/// staff give more. A deadline never moves back, because its customer has been told.
+public record DeadlineRules(Order order, OrderBatch batch) {
+
+    /// Staff can set a deadline up to this far ahead. The limit catches a mistyped year.
+    private static final Duration AHEAD_MAX = Duration.ofDays(90);
+
+    /// A mail that is stuck for longer no longer keeps the bottles from the next lot.
+    private static final Duration MAIL_DELAY_MAX = Duration.ofDays(3);
+
+    /// Notes when the winner of a ballot was mailed. Only the first report counts.
+    public void told(Instant at) {
+        if (order.toldAt() == null) {
+            order.setToldAt(at);
+            skipClosedDays();
+            followMail();
+        }
+    }
+
+    /// Gives the winner of a ballot the whole time to pay from the mail on, or from now if the mail
+    /// has not been sent yet.
+    ///
+    /// @return whether the deadline moves, which it does when product-service has replied
+    @Internal
+    public boolean followMail() {
+        if (order.origin() != OrderOrigin.BALLOT
+                || order.status() != OrderStatus.NOTPAYED
+                || order.offlinePayment() != null) {
+            return false;
+        }
+        var window =
+                Objects.requireNonNullElse(
+                        order.reservationWindow(), batch.settings.timesToPay().reservationWindow());
+        var from =
+                Collections.min(
+                        List.of(
+                                Objects.requireNonNullElse(order.toldAt(), batch.now),
+                                order.placedAt().plus(MAIL_DELAY_MAX)));
+        var end = QuietHours.deadline(from, window, batch.settings.law().zone());
+        var later = QuietHours.isLong(window) ? batch.closedDays().postpone(end, from) : end;
+        boolean moves =
+                later.isAfter(batch.now)
+                        && later.isAfter(Objects.requireNonNull(order.paymentDueAt()));
+        if (moves) {
+            new ExtensionRules(order, batch).grantAtLeast(later);
+        }
+        return moves;
+    }
+
+    /// Moves the deadline by the closed days that it has not been moved for yet. A time to pay of
+    /// less than an hour stays as it is, because it is for a customer who is at the screen.
+    ///
+    /// @return whether the deadline moves; that of a payment does so when product-service has
+    ///   replied
+    public boolean skipClosedDays() {
+        boolean isReady = order.status() == OrderStatus.READY;
+        if (!isReady && order.status() != OrderStatus.NOTPAYED) {
+            return false;
+        }
+        var closed = batch.closedDays();
+        var since = Objects.requireNonNull(order.deadlineCountsFrom());
+        if (!closed.lastEnd().isAfter(since)) {
+            return false;
+        }
+        order.countDeadlineFrom(closed.lastEnd());
+        var deadline = deadline();
+        var later = closed.postpone(deadline, since);
+        boolean moves =
+                later.isAfter(deadline)
+                        && (isReady
+                                || QuietHours.isLong(Duration.between(order.placedAt(), deadline)));
+        if (moves) {
+            moveTo(later);
+        }
+        return moves;
+    }
+
+    /// Sets the later deadline that staff have chosen. Other customers who wait for the wine do not
+    /// prevent it.
+    ///
+    /// @return [Outcome.Unanswered] if a request is sent to product-service
+    public Outcome extendTo(Instant later) {
+        boolean isReady = order.status() == OrderStatus.READY;
+        if (!isReady && (order.status() != OrderStatus.NOTPAYED || order.isOverdue(batch.now))) {
+            return new Outcome.WrongStatus(order);
+        }
+        var told = isReady ? deadline() : order.paymentDueAt();
+        if (later.equals(told)) {
+            return new Outcome.Extended(order);
+        }
+        var latest = batch.now.plus(AHEAD_MAX);
+        if (later.isBefore(deadline()) || later.isAfter(latest)) {
+            return new Outcome.OutOfRange(deadline(), latest);
+        }
+        moveTo(later);
+        return isReady || order.isReopened()
+                ? new Outcome.Extended(order)
+                : new Outcome.Unanswered(order);
+    }
+
+    /// Starts the time to collect an order, and returns its end.
+    @Internal
+    public Instant startTimeToCollect() {
+        return startUntil(batch.now.plus(batch.settings.fulfilment().collectWithin()));
+    }
+
+    /// Starts a time that would end then if the shop were not closed, and returns its real end.
+    @Internal
+    public Instant startUntil(Instant end) {
+        var closed = batch.closedDays();
+        order.countDeadlineFrom(Collections.max(List.of(batch.now, closed.lastEnd())));
+        return closed.postpone(end, batch.now);
+    }
+
+    /// Returns whether the shop refuses to hand the order over for now, and may do so later. The
+    /// time to collect it does not end meanwhile.
+    @Internal
+    public boolean isSuspended() {
+        return order.hold() == FulfilmentHold.DISPUTE
+                || order.hold() == FulfilmentHold.REVIEW
+                || order.hold() == FulfilmentHold.SHORT
+                || order.hold() == FulfilmentHold.IN_DOUBT;
+    }
+
+    /// Sets or clears the order's hold. If the order can be collected again after that, its
+    /// customer has the whole time to collect it again.
+    @Internal
+    public void setHold(@Nullable FulfilmentHold hold) {
+        changeHold(() -> order.setHold(hold));
+    }
+
+    /// Has the same effect on the time to collect as [#setHold].
+    @Internal
+    public void setInDoubt(boolean inDoubt) {
+        changeHold(() -> order.setInDoubt(inDoubt));
+    }
+
+    @Internal
+    public void setShort(boolean isShort) {
+        changeHold(() -> order.setShort(isShort));
+    }
+
+    @Internal
+    public void changeHold(Runnable change) {
+        boolean wasSuspended = isSuspended();
+        change.run();
+        if (order.status() != OrderStatus.READY || !wasSuspended || isSuspended()) {
+            return;
+        }
+        if (order.hold() == null) {
+            moveTo(Collections.max(List.of(deadline(), startTimeToCollect())));
+        } else {
+            order.setDueAt(deadline());
+        }
+    }
+
+    private Instant deadline() {
+        return order.status() == OrderStatus.READY
+                ? pickup().collectBy()
+                : new ExtensionRules(order, batch).latestDeadline();
+    }
+
+    private void moveTo(Instant later) {
+        if (order.status() != OrderStatus.READY) {
+            new ExtensionRules(order, batch).grant(later);
+            return;
+        }
+        order.handover().makeReady(pickup().until(later));
+        // A store that was removed from the settings has no name or hours to tell.
+        batch.settings
+                .fulfilment()
+                .store(pickup().storeId())
+                .ifPresent(store -> batch.publish(OrderEvents.ready(order, store, true)));
+    }
+
+    private Pickup pickup() {
+        return Objects.requireNonNull(order.handover().pickup());
+    }
+}

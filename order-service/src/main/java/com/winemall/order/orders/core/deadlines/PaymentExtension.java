@@ -1,0 +1,51 @@
+package com.winemall.order.orders.core.deadlines;
+
+import com.winemall.contracts.CommandId;
+import com.winemall.contracts.OrderId;
+import java.time.Instant;
+
+/// The last request for more time to pay an order.
+///
+/// @param number of the request, from 1
+/// @param granted how many requests of this order were granted
+/// @param paymentDueAt the deadline it asks for
+public record PaymentExtension(
+        OrderId orderId, int number, int granted, Status status, Instant paymentDueAt) {
+
+    static PaymentExtension first(OrderId orderId, Instant paymentDueAt) {
+        return new PaymentExtension(orderId, 1, 0, Status.REQUESTED, paymentDueAt);
+    }
+
+    /// Returns the next request. If this one has no reply yet, it is repeated with the same number,
+    /// so that a late reply to it still counts.
+    PaymentExtension next(Instant dueAt) {
+        return status == Status.REQUESTED ? this : replacedBy(dueAt);
+    }
+
+    /// Returns the next request, whether or not this one has a reply.
+    PaymentExtension replacedBy(Instant dueAt) {
+        return new PaymentExtension(orderId, number + 1, granted, Status.REQUESTED, dueAt);
+    }
+
+    CommandId commandId() {
+        return new CommandId(orderId + "/extension/" + number);
+    }
+
+    boolean awaits(CommandId answered) {
+        return status == Status.REQUESTED && commandId().equals(answered);
+    }
+
+    PaymentExtension grant() {
+        return new PaymentExtension(orderId, number, granted + 1, Status.GRANTED, paymentDueAt);
+    }
+
+    PaymentExtension refuse() {
+        return new PaymentExtension(orderId, number, granted, Status.REFUSED, paymentDueAt);
+    }
+
+    public enum Status {
+        REQUESTED,
+        GRANTED,
+        REFUSED
+    }
+}

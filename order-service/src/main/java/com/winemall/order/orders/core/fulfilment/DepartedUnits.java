@@ -1,0 +1,40 @@
+package com.winemall.order.orders.core.fulfilment;
+
+import static java.util.stream.Collectors.toMap;
+
+import com.winemall.contracts.ProductId;
+import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.adjustments.Adjustment;
+import com.winemall.order.orders.core.billing.LineItem;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/// The units of an order that are no longer in the shop, because they were handed over or written
+/// off. A count of the stock is compared with them (ADR 88).
+public record DepartedUnits(Order order, List<Adjustment> adjustments) {
+
+    /// Returns the units of each wine of the order, or nothing if they may have changed after this
+    /// time.
+    public Map<ProductId, Integer> at(Instant time) {
+        boolean hasLeft = order.status().hasLeft();
+        if ((hasLeft && latestHandover().isAfter(time))
+                || adjustments.stream()
+                        .anyMatch(
+                                it -> !it.removed().isEmpty() && it.requestedAt().isAfter(time))) {
+            return Map.of();
+        }
+        return order.lines().stream()
+                .collect(
+                        toMap(
+                                LineItem::productId,
+                                it -> it.writtenOff() + (hasLeft ? it.quantity() : 0),
+                                Integer::sum));
+    }
+
+    /// An order does not keep the time of its shipment, which is no later than its last change.
+    private Instant latestHandover() {
+        return Objects.requireNonNullElse(order.handover().receivedAt(), order.updatedAt());
+    }
+}

@@ -1,0 +1,26 @@
+package com.winemall.order.orders.core.fulfilment;
+
+/// Why a paid order must not be sent or handed over.
+public enum FulfilmentHold {
+    /// The order was paid with a test payment, while the shop was in trial mode.
+    TEST_PAYMENT,
+    /// The customer's bank disputes the payment. The hold ends if the shop keeps the money.
+    DISPUTE,
+    /// The customer's bank has taken the money back.
+    CHARGEBACK,
+    /// Another customer's order of the same release has the same mailbox, phone number, address or
+    /// card. Staff either clear the order or cancel it.
+    REVIEW,
+
+    /// The order differs from the provider's ledger, or the audit names it. The hold ends when the
+    /// finding is repaired or acknowledged. The holds above take precedence.
+    IN_DOUBT,
+
+    /// Bottles of the order were sold at the counter. The hold ends when bottles come in, or when
+    /// this or another paid order gives them up. The holds above take precedence.
+    SHORT,
+
+    /// Staff have withdrawn an entry of money that had paid the order. The hold ends when the
+    /// missing money is recorded. Any other hold takes precedence.
+    UNPAID
+}

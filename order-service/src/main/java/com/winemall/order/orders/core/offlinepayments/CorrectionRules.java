@@ -1,0 +1,133 @@
+package com.winemall.order.orders.core.offlinepayments;
+
+import com.winemall.order.orders.core.Internal;
+import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.OrderBatch;
+import com.winemall.order.orders.core.OrderStatus;
+import com.winemall.order.orders.core.deadlines.ExtensionRules;
+import com.winemall.order.orders.core.fulfilment.FulfilmentRules;
+import com.winemall.order.orders.core.fulfilment.Pickup;
+import com.winemall.order.orders.core.refunds.Refund;
+import com.winemall.order.orders.core.refunds.RefundRules;
+import com.winemall.order.orders.core.refunds.ReturnedMoney.Kind;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+
+/// Takes a payment at pick-up or by transfer back whose money had been recorded by mistake (ADR
+/// 98). The order is unpaid again if nothing builds on its payment yet. Otherwise it keeps its
+/// status, and only the books take its sale back until the money arrives.
+@Internal
+public record CorrectionRules(Order order, OrderBatch batch) {
+
+    /// The customer was told that the order is paid, and has to read the correction first.
+    private static final Duration TIME_TO_PAY_MIN = Duration.ofDays(1);
+
+    /// Is called when the recorded money or the refunds of the order have changed.
+    ///
+    /// @return whether the order was reopened, in which case its customer has to be asked to pay
+    public boolean followMoney() {
+        if (lacksMoney() && canBeReopened()) {
+            reopen();
+            return true;
+        }
+        if (lacksMoney() && !order.isCorrected()) {
+            order.setCorrected(true);
+            book(Kind.CORRECTION, revenue());
+        }
+        new RefundRules(order, batch).setOff();
+        if (order.isCorrected() && order.moneyMissing() == 0) {
+            order.setCorrected(false);
+            book(Kind.PAYMENT, -revenue());
+        }
+        return false;
+    }
+
+    /// An order that is being paid is corrected when the saga has answered.
+    private boolean lacksMoney() {
+        if (order.awaitsPayment() || order.moneyMissing() == 0) {
+            return false;
+        }
+        var payment = batch.payments.find(order);
+        return payment != null && payment.isOffline() && payment.capturedAt() != null;
+    }
+
+    /// Each of these obstacles lasts, so an order whose sale was corrected is never reopened.
+    private boolean canBeReopened() {
+        return order.status().isInShop()
+                && order.handover().withdrawnNumbers().isEmpty()
+                && order.handover().boxId() == null
+                && !order.basis().hasRefundedUnits()
+                && batch.refunds.of(order).isEmpty();
+    }
+
+    /// The customer gets the time that was left at the payment.
+    private void reopen() {
+        var payment = Objects.requireNonNull(batch.payments.find(order));
+        var paidAt = Objects.requireNonNull(payment.capturedAt());
+        var address = order.fulfilment() == null ? null : order.fulfilment().address();
+        batch.withdrawnPayments.add(
+                new WithdrawnPayment(
+                        order.id(),
+                        paidAt,
+                        batch.now,
+                        payment.amount(),
+                        payment.method(),
+                        order.bill(),
+                        address == null ? null : address.country()));
+        batch.payments.put(payment.withdrawn(batch.now));
+
+        var counter = order.paysAtPickup() ? counter() : null;
+        if (order.status() == OrderStatus.READY) {
+            new FulfilmentRules(order, batch).withdrawReadiness();
+        }
+        var account = Objects.requireNonNull(order.offlinePayment());
+        var extensions = new ExtensionRules(order, batch);
+        var promised = Collections.max(List.of(extensions.latestDeadline(), account.keptUntil()));
+
+        var left = Collections.max(List.of(Duration.between(paidAt, promised), TIME_TO_PAY_MIN));
+        var deadline = new OfflinePaymentRules(order, batch).startTimeToPay(left);
+        order.setOfflinePayment(
+                account.withUsed(0)
+                        .withCounter(counter)
+                        .askedUntil(Objects.requireNonNull(order.paymentDueAt())));
+        boolean hasMoved = order.handover().addressChangedAt() != null;
+        order.reopen();
+        if (hasMoved) {
+            // A paid order keeps its price at a new address, but an unpaid one pays for its zone.
+            new FulfilmentRules(order, batch).choose(Objects.requireNonNull(order.fulfilment()));
+        }
+        extensions.grant(Collections.max(List.of(deadline, promised)));
+    }
+
+    /// An order whose readiness was withdrawn has no code, and gets one from the random bits of a
+    /// fresh id.
+    private Pickup counter() {
+        var code =
+                Objects.requireNonNullElseGet(
+                        order.handover().code(),
+                        () ->
+                                "%06d"
+                                        .formatted(
+                                                Math.floorMod(
+                                                        batch.ids.get().getLeastSignificantBits(),
+                                                        1_000_000)));
+        return new Pickup(Objects.requireNonNull(order.handover().storeId()), code, batch.now);
+    }
+
+    /// Returns what the order's bookings add up to while it lacks no money, in minor units.
+    private long revenue() {
+        return Objects.requireNonNull(batch.payments.find(order)).amount()
+                - batch.refunds.of(order).stream()
+                        .filter(it -> it.state().isPaid())
+                        .mapToLong(Refund::amount)
+                        .sum();
+    }
+
+    private void book(Kind kind, long amount) {
+        if (amount != 0) {
+            batch.book(order, kind, amount);
+        }
+    }
+}

@@ -1,0 +1,21 @@
+package com.winemall.order.orders.core.offlinepayments;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.PaymentMethod;
+import com.winemall.order.orders.core.billing.Bill;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/// A payment that staff had recorded by mistake, with what the books have said about it. Its order
+/// was reopened, and may get another bill and another payment.
+///
+/// @param amount in minor units
+/// @param country of the delivery address; null if the order had no address
+public record WithdrawnPayment(
+        OrderId orderId,
+        Instant paidAt,
+        Instant withdrawnAt,
+        long amount,
+        PaymentMethod method,
+        Bill bill,
+        @Nullable String country) {}

@@ -1,0 +1,67 @@
+package com.winemall.order.orders.core.payments;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.core.Order;
+import java.net.URI;
+import org.jspecify.annotations.Nullable;
+
+/// @param shownTotal the most that may be charged, in minor units; null accepts any total
+public record PayOrder(
+        OrderId orderId, CustomerId customerId, PaymentToken token, @Nullable Long shownTotal) {
+
+    public sealed interface Outcome {
+
+        /// The money is authorised, or the provider's answer is still unknown. The order's status
+        /// tells whether it is paid, still PAYING, or has ended.
+        record Taken(Order order) implements Outcome {}
+
+        /// The provider declined the card. The customer may try another one before the deadline.
+        record Declined(Order order, String reason) implements Outcome {}
+
+        /// The customer's payment does not count for the order, for example because it has another
+        /// amount. The money is returned when the order ends.
+        record Rejected(Order order, String reason) implements Outcome {}
+
+        /// The customer has to act at the provider's page first, and then pays again.
+        record ActionRequired(Order order, URI url) implements Outcome {}
+
+        /// There is no such order, or it belongs to another customer.
+        record NotFound() implements Outcome {}
+
+        /// This payment did not get a turn, because too many are under way, or one for the same
+        /// box. Nothing has changed.
+        record Busy() implements Outcome {}
+
+        /// This service has not confirmed a payment. The provider's payment window may nevertheless
+        /// have charged the customer.
+        sealed interface Refusal extends Outcome {
+
+            Order order();
+        }
+
+        /// The provider cannot be reached.
+        record Unavailable(Order order) implements Refusal {}
+
+        /// The deadline has passed.
+        record WindowClosed(Order order) implements Refusal {}
+
+        /// The order has no address, and the shop offers no pick-up.
+        record AddressMissing(Order order) implements Refusal {}
+
+        /// With the chosen pick-up or delivery, the amount would be too small to charge.
+        record TooCheap(Order order) implements Refusal {}
+
+        /// Paying at pick-up is only possible for an order that is collected in a store.
+        record PickupNeeded(Order order) implements Refusal {}
+
+        /// The customer has changed the payment method too often.
+        record MethodIsFixed(Order order) implements Refusal {}
+
+        /// The order costs more than the customer was shown.
+        record TotalRose(Order order) implements Refusal {}
+
+        /// The order's status does not allow a payment.
+        record NotPayable(Order order) implements Refusal {}
+    }
+}

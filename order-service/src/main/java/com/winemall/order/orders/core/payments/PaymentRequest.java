@@ -1,0 +1,31 @@
+package com.winemall.order.orders.core.payments;
+
+import com.winemall.contracts.PaymentMethod;
+import com.winemall.order.orders.core.Internal;
+import com.winemall.order.orders.core.Order;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/// What the customer of an order is asked to pay.
+///
+/// @param amount in minor units
+/// @param deadline null for a paid order, which can lack money after staff have withdrawn an entry
+@Internal
+public record PaymentRequest(PaymentMethod method, long amount, @Nullable Instant deadline) {
+
+    /// Returns null if the order cannot owe money, or its deadline is not confirmed yet.
+    public static @Nullable PaymentRequest of(Order order) {
+        var offline = order.offlinePayment();
+        if (!order.awaitsPayment()) {
+            return offline != null && order.status().isPaid()
+                    ? new PaymentRequest(offline.method(), order.moneyMissing(), null)
+                    : null;
+        }
+        if (offline == null) {
+            return new PaymentRequest(PaymentMethod.PROVIDER, order.total(), order.paymentDueAt());
+        }
+        return order.awaitsLongerHold()
+                ? null
+                : new PaymentRequest(offline.method(), order.amountToCover(), order.paymentDueAt());
+    }
+}

@@ -1,0 +1,46 @@
+package com.winemall.order.orders.core.payments;
+
+import com.winemall.settings.InvalidSetting;
+import java.time.Duration;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
+/// @param chargeMin the smallest amount that the provider can charge, in minor units
+/// @param refundRetryDelay after the provider has refused a refund; six times as long after the
+///   next refusal
+@ConfigurationProperties("winemall.payments")
+public record PaymentSettings(
+        @DefaultValue("100") long chargeMin, @DefaultValue("10m") Duration refundRetryDelay) {
+
+    /// The delay after the provider's first failure. It is doubled after each further one.
+    public static final Duration RETRY_MIN = Duration.ofMillis(500);
+
+    /// The longest delay, and thus the longest time until a payment is retried after the provider
+    /// has recovered.
+    private static final Duration RETRY_MAX = Duration.ofSeconds(5);
+
+    private static final int DOUBLINGS_MAX = 20;
+
+    /// Checks that the provider can charge the delivery cost alone. It is all that is left to pay
+    /// if a coupon covers the whole price of the wines.
+    ///
+    /// @throws InvalidSetting if it is too little to be charged
+    public void requireChargeable(long deliveryCost) {
+        if (!canCharge(deliveryCost)) {
+            throw new InvalidSetting(
+                    "winemall.fulfilment.delivery-cost",
+                    "is less than can be charged",
+                    "Set at least winemall.payments.charge-min, or 0");
+        }
+    }
+
+    /// Returns whether the amount is either nothing or enough for the provider.
+    public boolean canCharge(long amount) {
+        return amount == 0 || amount >= chargeMin;
+    }
+
+    static Duration retryDelay(int failures) {
+        var delay = RETRY_MIN.multipliedBy(1L << Math.min(failures, DOUBLINGS_MAX));
+        return delay.compareTo(RETRY_MAX) < 0 ? delay : RETRY_MAX;
+    }
+}

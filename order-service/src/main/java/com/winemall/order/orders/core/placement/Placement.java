@@ -1,0 +1,30 @@
+package com.winemall.order.orders.core.placement;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.SaleId;
+import com.winemall.contracts.WhenOutOfStock;
+import java.time.Duration;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/// The part of an order that never changes.
+///
+/// @param waitUntil when the order leaves the queue for stock at the latest
+public record Placement(
+        OrderId id, CustomerId customerId, Terms terms, Instant at, Instant waitUntil) {
+
+    /// Where an order comes from, and how it gets its stock.
+    ///
+    /// @param saleId the sale from whose allotment the order draws; absent if it draws from the
+    ///   stock
+    /// @param reservationWindow the time to pay if the customer may be away; absent for the shop's
+    ///   default
+    /// @param minimumBottles that the sale demands for an order; 0 for no minimum
+    public record Terms(
+            OrderOrigin origin,
+            WhenOutOfStock whenOutOfStock,
+            @Nullable SaleId saleId,
+            @Nullable Duration reservationWindow,
+            int minimumBottles) {}
+}

@@ -1,0 +1,268 @@
+package com.winemall.order.orders.core.refunds;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.core.payments.PaymentProvider.ChargedBack;
+import com.winemall.order.orders.core.payments.PaymentProvider.Dispute;
+import com.winemall.order.orders.core.payments.PaymentProvider.DisputeStatus;
+import com.winemall.order.orders.core.payments.PaymentProvider.Disputed;
+import com.winemall.order.orders.core.payments.PaymentProvider.InDoubt;
+import com.winemall.order.orders.core.payments.PaymentProvider.Intent;
+import com.winemall.order.orders.core.payments.PaymentProvider.Money;
+import com.winemall.order.orders.core.payments.PaymentProvider.RefundAnswer;
+import com.winemall.order.orders.core.payments.PaymentProvider.RefundFailed;
+import com.winemall.order.orders.core.payments.PaymentProvider.RefundPending;
+import com.winemall.order.orders.core.payments.PaymentProvider.RefundRefused;
+import com.winemall.order.orders.core.payments.PaymentProvider.RefundRequest;
+import com.winemall.order.orders.core.payments.PaymentProvider.Refunded;
+import com.winemall.order.orders.core.payments.PaymentProvider.Unknown;
+import com.winemall.order.orders.core.payments.PaymentSettings;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/// Money that a customer is to get back, and the rules for asking the provider. Pure: no clock and
+/// no I/O.
+///
+/// @param id the id of its adjustment, or the id of its order if it returns the money that was left
+///   when the order ended
+/// @param amount in minor units
+/// @param attempt from 1; the next one begins only after the provider has refused this one
+/// @param error the provider's last reason for not making the refund
+/// @param settlement how staff paid it, in their words for the customer
+/// @param settledBy the name of that member of staff
+/// @param since when it got its state, or its attempt began
+/// @param dueAt when [RefundSteps#next] is due
+public record Refund(
+        UUID id,
+        OrderId orderId,
+        long amount,
+        RefundState state,
+        int attempt,
+        @Nullable String error,
+        @Nullable String settlement,
+        @Nullable String settledBy,
+        Instant requestedAt,
+        Instant since,
+        @Nullable Instant dueAt) {
+
+    /// One instance has this long for a step. It is longer than the three calls to the provider
+    /// that a step may take.
+    public static final Duration LEASE = Duration.ofSeconds(20);
+
+    /// Payment companies limit the number of attempts to cancel a payment. Automatic attempts stop
+    /// early, so that staff can still try again.
+    private static final int ATTEMPTS_MAX = 3;
+
+    private static final int RETRY_FACTOR = 6;
+    private static final Duration POLL_MAX = Duration.ofHours(1);
+
+    /// A confirmed refund is checked daily for this long, in case it fails later and the webhook
+    /// about that is lost. Stripe reports a failure within weeks.
+    private static final Duration FAILS_WITHIN = Duration.ofDays(45);
+
+    static Refund requested(UUID id, OrderId order, long amount, Instant now, Instant due) {
+        return new Refund(
+                id, order, amount, RefundState.REQUESTED, 1, null, null, null, now, now, due);
+    }
+
+    /// What the provider's record of the payment says about this refund.
+    ///
+    /// @param disputes of the payment, with what staff have recorded about them
+    /// @return empty if the refund still has to be requested from the provider
+    Optional<RefundAnswer> answerIn(Intent intent, List<Dispute> disputes) {
+        var made = madeIn(intent);
+        var failure = Optional.ofNullable(intent.refunds().get(name(attempt)));
+        if (made.isPresent()) {
+            return made;
+        }
+        if (failure.isEmpty() && state == RefundState.REFUNDED) {
+            return Optional.of(new Refunded());
+        }
+        // A dispute takes precedence over a failure. Otherwise staff might pay a failed refund by
+        // hand, and the bank might return the same money.
+        return answerOf(disputes, intent).or(() -> failure).or(() -> answerOf(intent.money()));
+    }
+
+    private static Optional<RefundAnswer> answerOf(List<Dispute> disputes, Intent intent) {
+        if (disputes.stream().anyMatch(it -> it.status() == DisputeStatus.OPEN)) {
+            return Optional.of(new Disputed());
+        }
+        long lost =
+                disputes.stream()
+                        .filter(it -> it.status() == DisputeStatus.LOST)
+                        .mapToLong(Dispute::amount)
+                        .sum();
+        if (lost == 0) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                lost >= intent.amount() - intent.refunded()
+                        ? new ChargedBack()
+                        : new RefundFailed(
+                                "the bank has returned a part in a dispute: pay only the rest"));
+    }
+
+    private Optional<RefundAnswer> answerOf(Money money) {
+        if (state == RefundState.FAILED) {
+            // A failed refund stays failed until staff begin another attempt.
+            return Optional.of(new RefundFailed(Objects.requireNonNull(error)));
+        }
+        return switch (money) {
+            case NONE, AUTHORIZED -> Optional.of(new RefundFailed("no money is captured"));
+            // Staff have already refunded the whole payment in the provider's dashboard.
+            case RETURNED -> Optional.of(new Refunded());
+            case CAPTURED -> Optional.empty();
+        };
+    }
+
+    /// Returns whether this partial refund may repeat one that the shop has lost the record of, or
+    /// that staff have made in the provider's dashboard: the provider has refunded more than the
+    /// shop's refunds explain. A further attempt is the decision of staff that it is another one.
+    ///
+    /// @param ofOrder all refunds of the order
+    public boolean mayBePaidAlready(Intent intent, Collection<Refund> ofOrder) {
+        long explained =
+                ofOrder.stream()
+                        .filter(it -> it.isAccountedFor(intent))
+                        .mapToLong(Refund::amount)
+                        .sum();
+        return attempt == 1 && !id.equals(orderId.value()) && intent.refunded() > explained;
+    }
+
+    private boolean isAccountedFor(Intent intent) {
+        return state.isPaid() || madeIn(intent).isPresent();
+    }
+
+    private Optional<RefundAnswer> madeIn(Intent intent) {
+        return IntStream.rangeClosed(1, attempt)
+                .mapToObj(it -> intent.refunds().get(name(it)))
+                .filter(it -> it != null && !(it instanceof RefundFailed))
+                .findFirst();
+    }
+
+    /// Creates the request to the provider. It asks for no more than the payment has left, because
+    /// staff may have refunded a part in the provider's dashboard.
+    RefundRequest request(Intent intent) {
+        long left = intent.amount() - intent.refunded();
+        return new RefundRequest(name(attempt), Math.min(amount, left), left);
+    }
+
+    /// Returns the name of an attempt, which is unique within the payment. Providers store these
+    /// names, so their format must not change.
+    private String name(int ofAttempt) {
+        var first = id.equals(orderId.value()) ? "rest" : id.toString();
+        return ofAttempt == 1 ? first : first + "-" + ofAttempt;
+    }
+
+    /// The refund after an answer of the provider.
+    public Refund after(RefundAnswer answer, PaymentSettings settings, Instant now) {
+        return switch (answer) {
+            case Refunded _ -> refunded(now);
+            case RefundPending _ -> waiting(RefundState.ACCEPTED, null, now);
+            case Disputed _, InDoubt _ -> waiting(RefundState.HELD, null, now);
+            case ChargedBack _ -> moved(RefundState.CHARGED_BACK, null, now, null);
+            case RefundFailed(var reason) -> moved(RefundState.FAILED, reason, now, null);
+            case RefundRefused(var reason) ->
+                    attempt < ATTEMPTS_MAX
+                            ? nextAttempt(
+                                    reason,
+                                    now,
+                                    now.plus(
+                                            settings.refundRetryDelay()
+                                                    .multipliedBy(
+                                                            Math.powExact(
+                                                                    RETRY_FACTOR, attempt - 1))))
+                            : moved(RefundState.FAILED, reason, now, null);
+            case Unknown(var reason) ->
+                    state == RefundState.REFUNDED
+                            ? refunded(now)
+                            : waiting(state, state == RefundState.FAILED ? error : reason, now);
+        };
+    }
+
+    private Refund refunded(Instant now) {
+        boolean mayFail = state != RefundState.REFUNDED || now.isBefore(since.plus(FAILS_WITHIN));
+        return moved(
+                RefundState.REFUNDED, null, now, mayFail ? now.plus(Duration.ofDays(1)) : null);
+    }
+
+    /// The provider is asked again after a tenth of the time that the refund has waited.
+    private Refund waiting(RefundState to, @Nullable String reason, Instant now) {
+        var tenth = Duration.between(to == state ? since : now, now).dividedBy(10);
+        long delay =
+                Math.max(
+                        PaymentSettings.RETRY_MIN.toMillis(),
+                        Math.min(tenth.toMillis(), POLL_MAX.toMillis()));
+        return moved(to, reason, now, now.plusMillis(delay));
+    }
+
+    /// Begins another attempt at once, after staff have removed the cause of the failure.
+    public Refund retried(Instant now) {
+        return nextAttempt(null, now, now);
+    }
+
+    Refund leftToStaff(Instant now) {
+        return moved(RefundState.DUE, null, now, null);
+    }
+
+    Refund setOff(Instant now) {
+        return moved(RefundState.SET_OFF, null, now, null);
+    }
+
+    public Refund settled(String words, String by, Instant now) {
+        return new Refund(
+                id,
+                orderId,
+                amount,
+                RefundState.SETTLED,
+                attempt,
+                error,
+                words,
+                by,
+                requestedAt,
+                now,
+                null);
+    }
+
+    /// Returns a settled refund whose settlement is empty.
+    Refund withoutNotes() {
+        return settled("", Objects.requireNonNull(settledBy), since);
+    }
+
+    private Refund nextAttempt(@Nullable String reason, Instant now, Instant due) {
+        return new Refund(
+                id,
+                orderId,
+                amount,
+                RefundState.REQUESTED,
+                attempt + 1,
+                reason,
+                null,
+                null,
+                requestedAt,
+                now,
+                due);
+    }
+
+    private Refund moved(
+            RefundState to, @Nullable String reason, Instant now, @Nullable Instant due) {
+        return new Refund(
+                id,
+                orderId,
+                amount,
+                to,
+                attempt,
+                reason,
+                null,
+                null,
+                requestedAt,
+                to == state ? since : now,
+                due);
+    }
+}

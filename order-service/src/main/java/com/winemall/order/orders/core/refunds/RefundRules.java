@@ -1,0 +1,157 @@
+package com.winemall.order.orders.core.refunds;
+
+import com.winemall.order.orders.core.Internal;
+import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.OrderBatch;
+import com.winemall.order.orders.core.OrderEvents;
+import com.winemall.order.orders.core.adjustments.Adjustment;
+import com.winemall.order.orders.core.offlinepayments.CorrectionRules;
+import com.winemall.order.orders.core.offlinepayments.OfflinePaymentRules;
+import com.winemall.order.orders.core.payments.PaymentProvider.RefundAnswer;
+import com.winemall.order.orders.core.payments.PaymentStatus;
+import com.winemall.order.orders.core.refunds.ReturnedMoney.Kind;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/// Applies the provider's answers and the decisions of staff to the refunds of an order. The
+/// customer is told when a refund succeeds, and staff are told when it fails.
+public record RefundRules(Order order, OrderBatch batch) {
+
+    /// Requests a refund. This has no effect if a refund with this id exists.
+    ///
+    /// @param amount in minor units; 0 needs no refund
+    @Internal
+    public void request(UUID id, long amount) {
+        if (amount > 0 && find(id).isEmpty()) {
+            var refund =
+                    Refund.requested(
+                            id, order.id(), amount, batch.now, batch.now.plus(Refund.LEASE));
+            if (Objects.requireNonNull(batch.payments.find(order)).isOffline()) {
+                batch.refunds.put(refund.leftToStaff(batch.now));
+                new CorrectionRules(order, batch).followMoney();
+            } else {
+                batch.refundCalls.add(batch.refunds.put(refund));
+            }
+        }
+    }
+
+    /// Deducts refunds from the money that is missing, so that staff never pay back what they have
+    /// not received. If a refund is larger, its rest becomes the order's surplus.
+    @Internal
+    public void setOff() {
+        for (var refund : List.copyOf(batch.refunds.of(order))) {
+            if (refund.state() == RefundState.DUE && order.moneyMissing() > 0) {
+                change(refund, refund.setOff(batch.now));
+                new OfflinePaymentRules(order, batch).credit(refund.amount());
+            }
+        }
+    }
+
+    /// @param asked the refund as it was when the provider was called
+    /// @return empty if the refund's state or attempt has changed since; the answer is then ignored
+    public Optional<Refund> answered(Refund asked, RefundAnswer answer) {
+        return find(asked.id())
+                .filter(it -> it.state() == asked.state() && it.attempt() == asked.attempt())
+                .map(it -> change(it, it.after(answer, batch.settings.payments(), batch.now)));
+    }
+
+    /// @return empty if the refund is not in the state FAILED
+    public Optional<Refund> retry(UUID id) {
+        return failed(id).map(it -> change(it, it.retried(batch.now)));
+    }
+
+    /// Records that staff have paid a refund in another way. Only a FAILED or DUE refund can be
+    /// settled, because the provider may still pay any other. No refund can be settled while a
+    /// dispute is open.
+    ///
+    /// @param words for the customer, about how it was paid
+    /// @param by the name of the member of staff
+    /// @return empty if it cannot be settled
+    public Optional<Refund> settle(UUID id, String words, String by) {
+        return find(id).filter(
+                        it -> it.state() == RefundState.FAILED || it.state() == RefundState.DUE)
+                .filter(_ -> !new DisputeRules(order, batch).isOpen())
+                .map(it -> change(it, it.settled(words, by, batch.now)));
+    }
+
+    /// Deletes the words with which staff described how they paid a refund, because these often
+    /// name a bank account.
+    @Internal
+    public void eraseNotes() {
+        batch.refunds.of(order).stream()
+                .filter(it -> it.state() == RefundState.SETTLED)
+                .forEach(it -> batch.refunds.put(it.withoutNotes()));
+    }
+
+    private Optional<Refund> find(UUID id) {
+        return batch.refunds.of(order).stream().filter(it -> it.id().equals(id)).findFirst();
+    }
+
+    private Optional<Refund> failed(UUID id) {
+        return find(id).filter(it -> it.state() == RefundState.FAILED);
+    }
+
+    private Refund change(Refund before, Refund after) {
+        if (after.state() != before.state()) {
+            order.revision().touch();
+            book(before, after);
+            switch (after.state()) {
+                case REFUNDED, SETTLED ->
+                        batch.publish(
+                                OrderEvents.refunded(
+                                        order,
+                                        order.version(),
+                                        after,
+                                        adjustmentOf(after),
+                                        isNothingKept()));
+                case FAILED ->
+                        batch.publish(
+                                OrderEvents.refundFailed(
+                                        order, after, before.state() == RefundState.REFUNDED));
+                // After a chargeback the bank tells the customer.
+                case REQUESTED, ACCEPTED, HELD, DUE, SET_OFF, CHARGED_BACK -> {}
+            }
+        }
+        return batch.refunds.put(after);
+    }
+
+    private void book(Refund before, Refund after) {
+        if (before.state() == RefundState.REFUNDED) {
+            batch.book(order, Kind.REFUND, -before.amount());
+        }
+        switch (after.state()) {
+            case REFUNDED -> batch.book(order, Kind.REFUND, after.amount());
+            case SETTLED -> batch.book(order, Kind.REFUND_BY_STAFF, after.amount());
+            // A chargeback is booked with its dispute, and a set-off follows a correction.
+            case REQUESTED, ACCEPTED, HELD, FAILED, DUE, SET_OFF, CHARGED_BACK -> {}
+        }
+    }
+
+    /// Returns the sum of the refunds that the provider has confirmed, in minor units.
+    long confirmedAmount() {
+        return batch.refunds.of(order).stream()
+                .filter(it -> it.state() == RefundState.REFUNDED)
+                .mapToLong(Refund::amount)
+                .sum();
+    }
+
+    /// Returns whether the order's refunds return all of its money, including those that are still
+    /// under way.
+    @Internal
+    public boolean isNothingKept() {
+        var payment = Objects.requireNonNull(batch.payments.find(order));
+        return (payment.status() == PaymentStatus.RETURNED && order.keptForBox() == 0)
+                || (payment.rest() == 0 && !order.basis().keepsUnitsWithoutGoodwill());
+    }
+
+    @Internal
+    public @Nullable Adjustment adjustmentOf(Refund refund) {
+        return batch.adjustments.of(order).stream()
+                .filter(it -> it.id().value().equals(refund.id()))
+                .findFirst()
+                .orElse(null);
+    }
+}

@@ -1,0 +1,30 @@
+package com.winemall.order.orders.core.refunds;
+
+/// The state of a refund.
+public enum RefundState {
+    /// The refund still has to be requested: the provider has not answered yet, or has refused an
+    /// earlier attempt.
+    REQUESTED,
+    /// The provider has accepted it, and the money is on its way.
+    ACCEPTED,
+    /// The refund waits until a dispute of the payment is decided, or until its order is no longer
+    /// in doubt.
+    HELD,
+    /// The provider cannot make the refund. Staff either try again, or pay it in another way.
+    FAILED,
+    /// The order was paid at pick-up or by transfer, so staff have to pay the refund.
+    DUE,
+    /// The provider has confirmed it. The customer's bank can still send it back.
+    REFUNDED,
+    /// Staff have paid it in another way.
+    SETTLED,
+    /// It was deducted from money that the customer had not paid after all.
+    SET_OFF,
+    /// The customer has the money from the bank, which took it back in a dispute.
+    CHARGED_BACK;
+
+    /// Whether the customer has the money.
+    public boolean isPaid() {
+        return this == REFUNDED || this == SETTLED || this == SET_OFF || this == CHARGED_BACK;
+    }
+}

@@ -1,0 +1,82 @@
+package com.winemall.order.orders.core.refunds;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.core.payments.Payment;
+import com.winemall.order.orders.core.payments.PaymentMode;
+import com.winemall.order.orders.core.payments.PaymentProvider;
+import com.winemall.order.orders.core.payments.PaymentProvider.Dispute;
+import com.winemall.order.orders.core.payments.PaymentProvider.InDoubt;
+import com.winemall.order.orders.core.payments.PaymentProvider.Intent;
+import com.winemall.order.orders.core.payments.PaymentProvider.NotKnown;
+import com.winemall.order.orders.core.payments.PaymentProvider.RefundAnswer;
+import com.winemall.order.orders.core.payments.PaymentProvider.RefundFailed;
+import com.winemall.order.orders.core.payments.PaymentProvider.Refunded;
+import com.winemall.order.orders.core.payments.PaymentProvider.Unknown;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+
+/// Makes the calls to the provider for a refund; [RefundRules#answered] applies their answer. The
+/// payment is looked up first, and the refund is requested only if the provider does not have it
+/// yet. A repeated call therefore never pays twice, even after the provider has forgotten its
+/// idempotency key.
+///
+/// @param disputes stores the reported disputes of an order, and returns all that are known
+public record RefundSteps(
+        PaymentProvider provider,
+        PaymentMode mode,
+        BiFunction<OrderId, List<Dispute>, List<Dispute>> disputes) {
+
+    public static final String MAY_BE_PAID =
+            "the provider has made a refund that the shop has no record of: if that is this one, record it as paid, and otherwise try again";
+
+    /// @param ofOrder reads all refunds of the order as they are now
+    /// @param isInDoubt whether the order is in doubt, in which case no new refund is requested
+    public RefundAnswer next(
+            Refund refund,
+            Payment payment,
+            Supplier<Collection<Refund>> ofOrder,
+            boolean isInDoubt) {
+        if (payment.isFromTrialBefore(mode)) {
+            return new Refunded();
+        }
+        var before = ofOrder.get();
+        return switch (provider.find(payment.charge())) {
+            case Intent intent -> {
+                var disputed = disputes.apply(refund.orderId(), intent.disputes());
+                var charge = payment.charge().withReference(intent.reference());
+                yield refund.answerIn(intent, disputed)
+                        .or(() -> unexplainedMoney(refund, intent, before, ofOrder))
+                        .or(() -> isInDoubt ? Optional.of(new InDoubt()) : Optional.empty())
+                        .orElseGet(() -> provider.refund(charge, refund.request(intent)));
+            }
+            // The shop has changed its keys or its provider since the order was paid.
+            case NotKnown _ ->
+                    refund.state() == RefundState.REFUNDED
+                            ? new Refunded()
+                            : new RefundFailed("the provider does not know the payment");
+            case Unknown unknown -> unknown;
+        };
+    }
+
+    /// The provider's record can show a refund that was requested while the record was being read.
+    /// That is no reason to alarm staff, so the step is repeated.
+    ///
+    /// @param before the order's refunds before the provider was asked
+    /// @return empty if the shop's refunds explain all that the provider has refunded
+    private static Optional<RefundAnswer> unexplainedMoney(
+            Refund refund,
+            Intent intent,
+            Collection<Refund> before,
+            Supplier<Collection<Refund>> now) {
+        if (!refund.mayBePaidAlready(intent, before)) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                refund.mayBePaidAlready(intent, now.get())
+                        ? new RefundFailed(MAY_BE_PAID)
+                        : new Unknown("another refund of the order was made at the same time"));
+    }
+}

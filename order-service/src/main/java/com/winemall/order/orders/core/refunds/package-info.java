@@ -1,0 +1,7 @@
+/// Money that goes back to a customer: refunds, disputes and chargebacks (ADR 41).
+@NamedInterface("refunds")
+@NullMarked
+package com.winemall.order.orders.core.refunds;
+
+import org.jspecify.annotations.NullMarked;
+import org.springframework.modulith.NamedInterface;

@@ -1,0 +1,181 @@
+package com.winemall.order.orders.core.repairs;
+
+import com.winemall.contracts.CancelReason;
+import com.winemall.contracts.OrderLine;
+import com.winemall.contracts.order.OrderEvent;
+import com.winemall.order.orders.core.LockedOrder;
+import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.OrderBatch;
+import com.winemall.order.orders.core.OrderEvents;
+import com.winemall.order.orders.core.adjustments.AdjustOrder;
+import com.winemall.order.orders.core.adjustments.AdjustmentRules;
+import com.winemall.order.orders.core.adjustments.LineSplit;
+import com.winemall.order.orders.core.billing.BillChange;
+import com.winemall.order.orders.core.billing.BillingRules;
+import com.winemall.order.orders.core.deadlines.DeadlineRules;
+import com.winemall.order.orders.core.payments.PaymentProvider.Intent;
+import com.winemall.order.orders.core.payments.PaymentProvider.Money;
+import com.winemall.order.orders.core.payments.PaymentProvider.Refunded;
+import com.winemall.order.orders.core.payments.PaymentRules;
+import com.winemall.order.orders.core.refunds.RefundRules;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// Holds an order whose records may be wrong, and brings it in line with the provider's record of
+/// its money once an operator has decided to keep it or to end it (ADR 69).
+public record RepairRules(Order order, OrderBatch batch) {
+
+    private static final String NOTE = "repair of a finding of the audit";
+
+    public void setInDoubt(boolean inDoubt) {
+        if (order.isInDoubt() != inDoubt) {
+            new DeadlineRules(order, batch).setInDoubt(inDoubt);
+        }
+    }
+
+    /// Returns the event from which a saga that is lost can be made again.
+    public OrderEvent.OrderPlaced placed() {
+        return OrderEvents.placed(order, batch.settings);
+    }
+
+    /// Tells what it takes to go on with this as a paid order. It changes nothing.
+    ///
+    /// @param intent null if the provider has no payment for the order
+    public Keeping keeping(@Nullable Intent intent) {
+        var payment = batch.payments.find(order);
+        var mode = batch.settings.mode();
+        if (order.awaitsPayment()) {
+            return intent != null
+                            && (payment == null || !payment.isOffline() || payment.isWithdrawn())
+                            && intent.money() == Money.CAPTURED
+                            && intent.mode().equals(mode)
+                            && intent.amount() == order.total()
+                            && intent.refunded() == 0
+                    ? Keeping.ACCEPT_PAYMENT
+                    : Keeping.NOT_POSSIBLE;
+        }
+        if (!order.status().isPaid() || payment == null) {
+            return Keeping.NOT_POSSIBLE;
+        }
+        if (payment.isFree() || payment.isOffline() || payment.isFromTrialBefore(mode)) {
+            return Keeping.AS_IT_IS;
+        }
+        if (intent == null || !intent.mode().equals(mode) || intent.amount() != payment.amount()) {
+            return Keeping.NOT_POSSIBLE;
+        }
+        boolean isRefundedAfterLeaving =
+                order.status().hasLeft() && intent.refunded() == intent.amount();
+        if (intent.money() != Money.CAPTURED && !isRefundedAfterLeaving) {
+            return Keeping.NOT_POSSIBLE;
+        }
+        return unrecordedRefund(intent) > 0 ? Keeping.RECORD_REFUND : Keeping.AS_IT_IS;
+    }
+
+    /// Returns what the provider has refunded and the shop has no record of, in minor units.
+    public long unrecordedRefund(Intent intent) {
+        var payment = batch.payments.find(order);
+        return payment == null ? 0 : Math.max(0, intent.refunded() - payment.refunded());
+    }
+
+    /// Goes on with this as a paid order. No money moves.
+    ///
+    /// @param refunded the units that the stock has taken back for an unrecorded refund
+    /// @param restocked whether these are for sale again
+    /// @return false if that is not possible; nothing has changed then
+    public boolean keep(@Nullable Intent intent, List<OrderLine> refunded, boolean restocked) {
+        return switch (keeping(intent)) {
+            case NOT_POSSIBLE -> false;
+            case AS_IT_IS -> true;
+            case ACCEPT_PAYMENT -> {
+                order.revision().skipLostVersions();
+                new PaymentRules(order, batch).capturedUnnoticed(Objects.requireNonNull(intent));
+                yield true;
+            }
+            case RECORD_REFUND -> {
+                long amount = unrecordedRefund(Objects.requireNonNull(intent));
+                yield recordRefunds(refunded, amount, restocked);
+            }
+        };
+    }
+
+    /// An order of the box that seems unpaid may have made the delivery free with a payment that
+    /// was lost too. Money that is not for units then counts for the delivery first, because
+    /// keeping that order would otherwise refund the delivery again.
+    private boolean recordRefunds(List<OrderLine> units, long amount, boolean restocked) {
+        long delivery = 0;
+        if (batch.othersInBoxOf(order).stream().anyMatch(Order::awaitsPayment)
+                && LineSplit.of(order.lines(), units).isPresent()) {
+            var worth =
+                    BillChange.without(
+                            new BillingRules(order, batch).box(), order.id(), units, List.of());
+            delivery = Math.clamp(amount - worth.refund(), 0, worth.billAfter().deliveryCost());
+        }
+        if ((delivery < amount || !units.isEmpty())
+                && !recordRefund(
+                        new AdjustOrder(units, amount - delivery, NOTE, null, restocked))) {
+            return false;
+        }
+        return delivery == 0
+                || recordRefund(
+                        new AdjustOrder(
+                                List.of(),
+                                delivery,
+                                NOTE,
+                                null,
+                                restocked,
+                                new AdjustOrder.AmountFor.Delivery(),
+                                false,
+                                null));
+    }
+
+    private boolean recordRefund(AdjustOrder made) {
+        // Such a refund would end the order, and return all the rest of its money.
+        boolean takesEverything =
+                !made.lines().isEmpty()
+                        && order.status().isInShop()
+                        && LineSplit.of(order.lines(), made.lines())
+                                .filter(LineSplit::isEverything)
+                                .isPresent();
+        if (takesEverything
+                || !(new AdjustmentRules(order, batch).refundDespiteHold(made)
+                        instanceof AdjustOrder.Outcome.Adjusted)) {
+            return false;
+        }
+        order.revision().skipLostVersions();
+        new RefundRules(order, batch).answered(batch.refundCalls.removeLast(), new Refunded());
+        return true;
+    }
+
+    /// Cancels the order in any status, and returns all money that the provider has for it, even if
+    /// the order has already ended.
+    ///
+    /// @param message for the customer
+    /// @return false if the order has left the shop; nothing has changed then
+    public boolean end(@Nullable Intent intent, String message) {
+        if (order.status().hasLeft()) {
+            return false;
+        }
+        order.revision().skipLostVersions();
+        if (!order.status().isEnded()) {
+            new LockedOrder(order, batch)
+                    .end(new Order.Cancellation(CancelReason.OPERATOR, NOTE, message));
+        }
+        if (intent != null && intent.atProvider() > 0) {
+            new PaymentRules(order, batch).giveBackUnnoticed(intent);
+        }
+        return true;
+    }
+
+    public enum Keeping {
+        /// The order has ended, or the provider does not have its money.
+        NOT_POSSIBLE,
+        AS_IT_IS,
+
+        /// The provider has taken the money, and the order does not know that.
+        ACCEPT_PAYMENT,
+
+        /// The provider has refunded a part, and the order does not know that.
+        RECORD_REFUND
+    }
+}

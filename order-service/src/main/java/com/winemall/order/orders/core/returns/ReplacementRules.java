@@ -1,0 +1,118 @@
+package com.winemall.order.orders.core.returns;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.OrderLine;
+import com.winemall.contracts.ProductId;
+import com.winemall.order.orders.core.Internal;
+import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.OrderBatch;
+import com.winemall.order.orders.core.adjustments.LineSplit;
+import com.winemall.order.orders.core.billing.LineItem;
+import com.winemall.order.orders.core.fulfilment.Fulfilment;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Sends bottles again at no charge, for example because they broke on their way. The replacement
+/// is an order of its own, which gets its stock from the saga, and is packed and sent like any
+/// other. The money stays with the first order, so that is the one to refund or to give wine back
+/// under.
+public record ReplacementRules(Order order, OrderBatch batch) {
+
+    /// Places the replacement. It goes to the same address or store as this order.
+    ///
+    /// @param unclaimed the units of each wine that no order, queue or sale claims, as far as they
+    ///   are known
+    public Outcome place(List<OrderLine> lines, Order.Staff by, Map<ProductId, Integer> unclaimed) {
+        if (order.replaces() != null) {
+            return new Outcome.NotPossible(
+                    order,
+                    "This order is a replacement. Replace the bottles of the first order again");
+        }
+        if (!order.status().hasLeft()) {
+            return new Outcome.NotPossible(
+                    order, "The order is " + order.status() + ", and has not left the shop");
+        }
+        if (order.hold() != null || order.isRefunded()) {
+            return new Outcome.NotPossible(
+                    order, "The shop does not have the money of this order, or may lose it");
+        }
+        var spokenFor =
+                Stream.concat(unsent(), new WithdrawalRules(order, batch).announced().stream())
+                        .toList();
+        var split =
+                LineSplit.of(order.lines(), lines).filter(it -> it.keeps(spokenFor)).orElse(null);
+        if (split == null) {
+            return new Outcome.NotPossible(
+                    order,
+                    "The order does not have that many bottles that are neither being given back nor being replaced");
+        }
+        for (var line : split.removedUnits()) {
+            var units = unclaimed.get(line.productId());
+            if (units != null && units < line.quantity()) {
+                return new Outcome.OutOfStock(line.productId(), units);
+            }
+        }
+        var replacement =
+                Order.replacing(
+                        order,
+                        new OrderId(batch.ids.get()),
+                        split.removedUnits(),
+                        destination(),
+                        by,
+                        batch.settings.times(),
+                        batch.now);
+        batch.place(replacement);
+        return new Outcome.Placed(replacement);
+    }
+
+    /// If the order's store was removed, the first open one takes its place.
+    private @Nullable Fulfilment destination() {
+        var id = order.handover().storeId();
+        if (id == null) {
+            return order.fulfilment();
+        }
+        var shop = batch.settings.fulfilment();
+        return shop.store(id)
+                .or(() -> shop.store(null))
+                .map(store -> Fulfilment.pickup(store.id()))
+                .orElse(null);
+    }
+
+    /// Returns whether this order is a replacement that must not leave the shop, because the first
+    /// order's bottles were refunded since, or the bank has or may take its money.
+    @Internal
+    public boolean isNoLongerPaidFor() {
+        var id = order.replaces();
+        if (id == null) {
+            return false;
+        }
+        var first = batch.otherOrders.of(Set.of(id)).iterator().next();
+        return !first.status().hasLeft()
+                || first.hold() != null
+                || first.isRefunded()
+                || LineSplit.of(first.lines(), unitsOf(order).toList()).isEmpty();
+    }
+
+    /// Returns the units of this order's replacements that have neither left the shop nor ended.
+    private Stream<OrderLine> unsent() {
+        return batch.replacements.of(Set.of(order.id())).stream()
+                .filter(it -> !it.status().isEnded() && !it.status().hasLeft())
+                .flatMap(ReplacementRules::unitsOf);
+    }
+
+    private static Stream<OrderLine> unitsOf(Order order) {
+        return order.linesLeft().stream().map(LineItem::toOrderLine);
+    }
+
+    public sealed interface Outcome {
+
+        record Placed(Order replacement) implements Outcome {}
+
+        record OutOfStock(ProductId wine, int available) implements Outcome {}
+
+        record NotPossible(Order order, String detail) implements Outcome {}
+    }
+}

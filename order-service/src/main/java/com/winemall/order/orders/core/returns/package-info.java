@@ -1,0 +1,7 @@
+/// Wine that a customer gives back, which consumer law calls a withdrawal, and replacements.
+@NamedInterface("returns")
+@NullMarked
+package com.winemall.order.orders.core.returns;
+
+import org.jspecify.annotations.NullMarked;
+import org.springframework.modulith.NamedInterface;

@@ -1,0 +1,29 @@
+package com.winemall.order.orders.web;
+
+import com.winemall.audit.order.RepublishedEvent;
+import com.winemall.audit.order.RepublishedEventApi;
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.OrderBatches;
+import java.util.List;
+import java.util.UUID;
+import org.springframework.web.bind.annotation.RestController;
+
+@RestController
+class RepublishedEventController implements RepublishedEventApi {
+
+    private final OrderBatches batches;
+
+    RepublishedEventController(OrderBatches batches) {
+        this.batches = batches;
+    }
+
+    @Override
+    public List<RepublishedEvent> events(UUID id) {
+        return batches
+                .change(new OrderId(id), order -> order.republishing().events())
+                .orElse(List.of())
+                .stream()
+                .map(it -> RepublishedEvent.of(it.item(), it.at(), it.event()))
+                .toList();
+    }
+}
