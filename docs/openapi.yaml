@@ -1890,7 +1890,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: "List the databases of all services, with rewinds and differing clocks"
+      summary: "List the databases of all services, with data losses and differing clocks"
       tags:
       - Databases
   /api/databases/{service}/rewinds/{id}/resolution:
@@ -1923,7 +1923,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Resolve the rewind of a database
+      summary: Resolve the data loss of a database
       tags:
       - Databases
   /api/dead-letters:

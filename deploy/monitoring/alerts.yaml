@@ -76,13 +76,13 @@ groups:
   - name: servers
     rules:
       - alert: DatabaseRewound
-        # It stays until an operator resolves the rewind.
+        # It stays until an operator resolves the data loss.
         expr: max by (service) (winemall_database_rewound) > 0
         labels:
           severity: page
         annotations:
           summary: "The database of {{ $labels.service }} has lost transactions that it had confirmed"
-          runbook_url: docs/runbook.md#a-database-went-back-in-time
+          runbook_url: docs/runbook.md#a-database-has-lost-data
       - alert: ClocksDiffer
         # Each instance has a clock of its own. A stock hold outlasts its payment deadline by only 15 s.
         expr: abs(winemall_clock_offset_seconds) > 2

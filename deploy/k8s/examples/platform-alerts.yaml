@@ -21,7 +21,7 @@ spec:
             severity: warning
           annotations:
             summary: "The last backup of the database {{ $labels.job }} failed, or is more than a day old"
-            runbook_url: docs/runbook.md#a-database-lacks-a-backup-or-a-copy
+            runbook_url: docs/runbook.md#a-database-lacks-a-backup-or-a-replica
         - alert: DatabaseLogNotArchived
           # Until it is archived it uses disk space.
           expr: >-
@@ -32,7 +32,7 @@ spec:
             severity: warning
           annotations:
             summary: "The write-ahead log of the database {{ $labels.job }} is not archived"
-            runbook_url: docs/runbook.md#a-database-lacks-a-backup-or-a-copy
+            runbook_url: docs/runbook.md#a-database-lacks-a-backup-or-a-replica
         - alert: DatabaseCopyMissing
           # Commits wait for one of two replicas: without both no data can be written.
           expr: max by (job) (cnpg_pg_replication_streaming_replicas{namespace="winemall"}) < 2
@@ -40,8 +40,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: "The database {{ $labels.job }} has {{ $value }} of its 2 copies"
-            runbook_url: docs/runbook.md#a-database-lacks-a-backup-or-a-copy
+            summary: "The database {{ $labels.job }} has {{ $value }} of its 2 replicas"
+            runbook_url: docs/runbook.md#a-database-lacks-a-backup-or-a-replica
         - alert: DatabaseCopyBehind
           # Before it can take over, it has to apply the log it received.
           expr: max by (job, pod) (cnpg_pg_replication_lag{namespace="winemall"}) > 60
@@ -50,7 +50,7 @@ spec:
             severity: warning
           annotations:
             summary: "{{ $labels.pod }} is {{ $value | humanizeDuration }} behind its primary"
-            runbook_url: docs/runbook.md#a-database-lacks-a-backup-or-a-copy
+            runbook_url: docs/runbook.md#a-database-lacks-a-backup-or-a-replica
     - name: disks
       rules:
         - alert: DiskNearlyFull

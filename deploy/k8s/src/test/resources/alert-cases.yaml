@@ -596,7 +596,7 @@ tests:
         eval_time: 21m
         exp_alerts:
           - exp_labels: {severity: warning, job: orders}
-            exp_annotations: {summary: "The database orders has 1 of its 2 copies"}
+            exp_annotations: {summary: "The database orders has 1 of its 2 replicas"}
 
   - name: "DatabaseCopyBehind: a replica stays behind"
     interval: 1m

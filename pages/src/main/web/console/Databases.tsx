@@ -30,7 +30,7 @@ const known = createStore<Database[]>([]);
 
 const moment = (at: string) => `${day(at)} ${seconds(at)}`;
 
-const rewound = (databases: Database[]) =>
+const lossesOf = (databases: Database[]) =>
   databases.flatMap(({ service, rewind }) => (rewind ? [{ service, ...rewind }] : []));
 
 /**
@@ -47,22 +47,22 @@ function differingClocks(databases: Database[]) {
 /** Returns a short description of each fault of the databases. */
 export function useDatabaseFaults() {
   const databases = known.use();
-  const rewinds = rewound(databases).length;
+  const losses = lossesOf(databases).length;
   return [
-    ...(rewinds > 0 ? [text.databases.rewound({ count: rewinds })] : []),
+    ...(losses > 0 ? [text.databases.dataLoss({ count: losses })] : []),
     ...differingClocks(databases).map(({ server }) => text.databases.clockDiffers({ server })),
   ];
 }
 
-/** Tells administrators, on every page, that a database went back in time or a clock differs. */
+/** Tells administrators, on every page, that a database has lost data or a clock differs. */
 export function DatabaseNotices() {
   const { data, reload } = useLoaded(PATH, () => 10_000);
   useEffect(() => void (data && known.set(data.databases)), [data]);
-  const rewinds = rewound(data?.databases ?? []);
+  const losses = lossesOf(data?.databases ?? []);
   const clocks = differingClocks(data?.databases ?? []);
 
   const resolve = async ({ reason }: Fields<"reason">) => {
-    for (const { service, id } of rewinds) {
+    for (const { service, id } of losses) {
       await call(
         "POST",
         apiPath("/api/databases/{service}/rewinds/{id}/resolution", { service, id }),
@@ -73,11 +73,11 @@ export function DatabaseNotices() {
   };
   return (
     <>
-      {rewinds.length > 0 && (
-        <section class="notice danger stack" aria-label={text.databases.rewoundTitle}>
-          <strong role="alert">{text.databases.rewoundTitle}</strong>
+      {losses.length > 0 && (
+        <section class="notice danger stack" aria-label={text.databases.dataLossTitle}>
+          <strong role="alert">{text.databases.dataLossTitle}</strong>
           <ul>
-            {rewinds.map(({ service, lostAfter, noticedAt }) => (
+            {losses.map(({ service, lostAfter, noticedAt }) => (
               <li>
                 {text.databases.lost({
                   service,
@@ -88,8 +88,8 @@ export function DatabaseNotices() {
               </li>
             ))}
           </ul>
-          {rewinds.some(({ service }) => service in EFFECTS) && <p>{text.databases.shipping}</p>}
-          <Runbook section="a-database-went-back-in-time" />
+          {losses.some(({ service }) => service in EFFECTS) && <p>{text.databases.shipping}</p>}
+          <Runbook section="a-database-has-lost-data" />
           <div class="row">
             <a href={paths.audit}>{text.databases.toAudit}</a>
             <ConfirmButton
@@ -100,7 +100,7 @@ export function DatabaseNotices() {
             >
               <p>
                 {text.databases.resolveDetail({
-                  services: rewinds.map((it) => it.service).join(", "),
+                  services: losses.map((it) => it.service).join(", "),
                 })}
               </p>
               <Reason />

@@ -33,7 +33,7 @@ class DataLossIT {
     }
 
     @Test
-    void after_a_rewind_coupons_are_returned_but_neither_claimed_nor_redeemed() {
+    void after_a_data_loss_coupons_are_returned_but_neither_claimed_nor_redeemed() {
         var campaign = mall.campaignOf(2);
         var anna = mall.aCustomer();
         var code = mall.couponOf(campaign, anna);

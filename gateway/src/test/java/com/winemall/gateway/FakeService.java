@@ -94,7 +94,7 @@ final class FakeService {
         revocations.add(new Revocation(customer, 1, List.of()));
     }
 
-    /// Sets this service's copy of the shop's settings.
+    /// Sets this service's read model of the shop's settings.
     void keep(SavedSettings saved) {
         settings = saved;
     }

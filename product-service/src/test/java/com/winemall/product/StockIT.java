@@ -112,7 +112,7 @@ class StockIT {
     }
 
     @Test
-    void after_a_rewind_stock_is_released_but_not_reserved() {
+    void after_a_data_loss_stock_is_released_but_not_reserved() {
         var wine = wines.add(10);
         var earlier = anOrder();
         var later = anOrder();

@@ -60,8 +60,8 @@ final class Access implements Check {
         Map<String, Set<String>> needed = new TreeMap<>();
         service.kafka().hears().forEach(it -> add(needed, it.topic(), "Describe", "Read"));
         service.kafka().says().forEach(topic -> add(needed, topic, "Describe", "Write"));
-        // Every service keeps the mark of its database as an offset of this topic, and all but the
-        // owner of the settings consume it.
+        // Every service keeps the heartbeat of its database as an offset of this topic, and all
+        // but the owner of the settings consume it.
         add(needed, Topics.ORDER_SETTINGS.name(), "Describe", "Read");
         service.own().forEach(topic -> add(needed, topic, "Describe", "Read", "Write"));
         return needed;

@@ -20,7 +20,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Asks order-service for newer settings every second. While it does not answer, the copies of
+/// Asks order-service for newer settings every second. While it does not answer, the read models of
 /// other services are read, so a gateway that starts during its outage still gets the last version.
 @Component
 class PolledSettings implements CurrentSettings, SmartLifecycle {

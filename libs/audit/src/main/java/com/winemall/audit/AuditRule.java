@@ -2,10 +2,10 @@ package com.winemall.audit;
 
 import static com.winemall.audit.AuditRule.Consequence.HOLD;
 import static com.winemall.audit.AuditRule.Consequence.NO_HOLD;
-import static com.winemall.audit.RepairKind.MEND_COPY;
 import static com.winemall.audit.RepairKind.PUBLISH_OUTCOME;
 import static com.winemall.audit.RepairKind.REBUILD_POOL;
 import static com.winemall.audit.RepairKind.REPEAT_ALLOTMENT;
+import static com.winemall.audit.RepairKind.RESYNC;
 import static com.winemall.audit.RepairKind.SETTLE_ORDER;
 import static com.winemall.audit.SubjectKind.ANNOUNCEMENT;
 import static com.winemall.audit.SubjectKind.CAMPAIGN;
@@ -103,22 +103,22 @@ public enum AuditRule {
     ORDER_MATCHES_HOLD(ORDER, HOLD, 10, SETTLE_ORDER),
     ENDED_ORDER_HAS_NO_COUPON(ORDER, HOLD, 10, SETTLE_ORDER),
     PAID_ORDER_HAS_COUPON(ORDER, HOLD, 10, SETTLE_ORDER),
-    OUTCOME_HAS_MAIL(ORDER, NO_HOLD, 10, PUBLISH_OUTCOME, MEND_COPY),
+    OUTCOME_HAS_MAIL(ORDER, NO_HOLD, 10, PUBLISH_OUTCOME, RESYNC),
     MAILED_ORDER_EXISTS(ORDER, HOLD, 10, SETTLE_ORDER),
     /// No repair may rewrite a booking, so an operator decides who is to get the difference.
     BOOKINGS_MATCH_OWED(ORDER, HOLD, 10),
     SALE_HAS_ITS_UNITS(SALE, NO_HOLD, 0, REPEAT_ALLOTMENT),
 
     // What a service knows only from events, compared by order-orchestrator.
-    MEMBER_IS_COPIED(MEMBER, NO_HOLD, 10, MEND_COPY),
-    ADDRESS_HAS_MEMBER(MEMBER, NO_HOLD, 10, MEND_COPY),
-    DELETION_IS_COPIED(MEMBER, NO_HOLD, 10, MEND_COPY),
-    PROGRESS_HAS_MAIL(ORDER, NO_HOLD, 10, MEND_COPY),
-    SHARE_HAS_OFFER(SALE, NO_HOLD, 10, MEND_COPY),
-    LARGE_ORDER_MAKES_VIP(ORDER, NO_HOLD, 10, MEND_COPY),
-    PACK_SIZE_IS_COPIED(WINE, NO_HOLD, 10, MEND_COPY),
+    MEMBER_IS_COPIED(MEMBER, NO_HOLD, 10, RESYNC),
+    ADDRESS_HAS_MEMBER(MEMBER, NO_HOLD, 10, RESYNC),
+    DELETION_IS_COPIED(MEMBER, NO_HOLD, 10, RESYNC),
+    PROGRESS_HAS_MAIL(ORDER, NO_HOLD, 10, RESYNC),
+    SHARE_HAS_OFFER(SALE, NO_HOLD, 10, RESYNC),
+    LARGE_ORDER_MAKES_VIP(ORDER, NO_HOLD, 10, RESYNC),
+    PACK_SIZE_IS_COPIED(WINE, NO_HOLD, 10, RESYNC),
     /// An order that has lost the record of its shipment would be sent a second time.
-    SHIPMENT_IS_COPIED(ORDER, HOLD, 10, MEND_COPY),
+    SHIPMENT_IS_COPIED(ORDER, HOLD, 10, RESYNC),
 
     // Reported only while they are broken, in the place of a service's own rules.
     USER_SERVICE_ANSWERS(SERVICE, NO_HOLD, 0),

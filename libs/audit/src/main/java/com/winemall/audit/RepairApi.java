@@ -25,7 +25,7 @@ public interface RepairApi {
 
     /// Runs the [Resync] with this name.
     @PostExchange("/repairs/copies/{name}")
-    void mend(@PathVariable String name, @Valid @RequestBody Resync.Gap gap);
+    void resync(@PathVariable String name, @Valid @RequestBody Resync.Gap gap);
 
     record NamedFinding(@NotNull AuditRule rule, @NotNull UUID subject) {}
 }

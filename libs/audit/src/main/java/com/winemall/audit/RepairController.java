@@ -12,11 +12,11 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class RepairController implements RepairApi {
 
-    private final ObjectProvider<Resync> copies;
+    private final ObjectProvider<Resync> resyncs;
     private final Repairs repairs;
 
-    RepairController(ObjectProvider<Resync> copies, Repairs repairs) {
-        this.copies = copies;
+    RepairController(ObjectProvider<Resync> resyncs, Repairs repairs) {
+        this.resyncs = resyncs;
         this.repairs = repairs;
     }
 
@@ -37,8 +37,8 @@ class RepairController implements RepairApi {
 
     @Override
     @ResponseStatus(HttpStatus.NO_CONTENT)
-    public void mend(String name, Resync.Gap gap) {
-        copies.stream()
+    public void resync(String name, Resync.Gap gap) {
+        resyncs.stream()
                 .filter(repair -> repair.name().equals(name))
                 .findAny()
                 .orElseThrow(() ->

@@ -8,8 +8,8 @@ public enum RepairKind {
     /// Publishes the outcome of a saga again.
     PUBLISH_OUTCOME,
 
-    /// Tells a service what a lost event should have told it.
-    MEND_COPY,
+    /// Gives a read model what a lost event should have brought it.
+    RESYNC,
 
     /// Gives Redis the counts that PostgreSQL has of a release or a campaign.
     REBUILD_POOL,

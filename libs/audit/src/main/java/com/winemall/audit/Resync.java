@@ -1,12 +1,13 @@
 package com.winemall.audit;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import jakarta.validation.constraints.NotNull;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 
-/// A service's part in mending what a lost event should have told another service. The audit of the
-/// whole shop finds the [Gap] and previews the repair (ADR 70). A bean of this type is served under
+/// A service's part in resyncing a read model that has missed an event. The audit of the whole shop
+/// finds the [Gap] and previews the repair (ADR 70). A bean of this type is served under
 /// `/repairs/copies/{name}`.
 ///
 /// @param action is called outside any transaction, and may be called again for the same gap
@@ -14,11 +15,11 @@ public record Resync(String name, Consumer<Gap> action) {
 
     /// @param id of the order, member, wine or sale
     /// @param missing the `items` of one service's [AuditFacts] that those of the other one lack
-    /// @param originalVersion of the service that has the items; 0 if its facts have no version
-    /// @param copyVersion of the service that lacks them; 0 if its facts have no version
+    /// @param sourceVersion of the service that has the items; 0 if its facts have no version
+    /// @param readModelVersion of the service that lacks them; 0 if its facts have no version
     public record Gap(
             @NotNull UUID id,
             @NotNull Set<String> missing,
-            long originalVersion,
-            long copyVersion) {}
+            @JsonProperty("originalVersion") long sourceVersion,
+            @JsonProperty("copyVersion") long readModelVersion) {}
 }

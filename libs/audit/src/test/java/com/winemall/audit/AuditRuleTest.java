@@ -58,7 +58,7 @@ class AuditRuleTest {
 
         assertThat(offered)
                 .extracting(Repairs.Preview::name)
-                .containsExactlyInAnyOrder("PUBLISH_OUTCOME", "MEND_COPY");
+                .containsExactlyInAnyOrder("PUBLISH_OUTCOME", "RESYNC");
     }
 
     private static Properties sentences(String file) throws IOException {

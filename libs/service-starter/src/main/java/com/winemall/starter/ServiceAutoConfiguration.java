@@ -12,7 +12,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.annotation.EnableScheduling;
 
-/// The clock, the source of ids and the scheduler of a service.
+/// The clock, the [IdGenerator] and the scheduler of a service.
 @AutoConfiguration(before = TaskSchedulingAutoConfiguration.class)
 @EnableScheduling
 public class ServiceAutoConfiguration {

@@ -147,7 +147,7 @@ public sealed interface OrderMail extends MailContent.AboutOrder {
     /// @param paymentDueAt absent for a paid order that lacks money
     /// @param code to show at the counter, if the order has one
     /// @param newAccount present if the account has changed. It takes the place of that in the
-    ///   settings, whose copy in this service may still be the old one.
+    ///   settings, whose read model in this service may still be the old one.
     record PaymentRequestRevised(
             OrderId orderId,
             PaymentMethod way,

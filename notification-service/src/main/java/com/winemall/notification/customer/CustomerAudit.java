@@ -4,7 +4,7 @@ import com.winemall.audit.AuditFacts;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/// The copies of customers, which the audit of the whole shop compares with the members.
+/// The read model of customers, which the audit of the whole shop compares with the members.
 @Configuration(proxyBeanMethods = false)
 class CustomerAudit {
 

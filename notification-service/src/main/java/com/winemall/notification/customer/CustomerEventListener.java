@@ -25,7 +25,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
-/// Copies customers, confirms their decisions about advertising, and writes a mail to new VIPs.
+/// Keeps the read model of customers, confirms their decisions about advertising, and writes a mail
+/// to new VIPs.
 @Component
 class CustomerEventListener extends BatchListener<UserEvent> {
 
@@ -74,7 +75,7 @@ class CustomerEventListener extends BatchListener<UserEvent> {
         events.stream()
                 .flatMap(StoredCustomer::of)
                 .sorted(comparingLong(StoredCustomer::version))
-                .forEach(copy -> newest.put(copy.id(), copy));
+                .forEach(customer -> newest.put(customer.id(), customer));
         if (!newest.isEmpty()) {
             retention.forgetAddresses(
                     newest.values().stream()

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
-/// The table `customer`.
+/// The table `customer`, which is this service's read model of the members.
 @Repository
 class CustomerReadModel {
 
@@ -31,10 +31,10 @@ class CustomerReadModel {
         this.jdbc = jdbc;
     }
 
-    /// Stores copies that are newer than the stored ones.
+    /// Stores the customers whose versions are newer than the stored ones.
     ///
-    /// @param copies at most one of each customer
-    Changed store(Collection<StoredCustomer> copies) {
+    /// @param customers each at most once
+    Changed store(Collection<StoredCustomer> customers) {
         Set<CustomerId> reachable = new HashSet<>();
         Set<CustomerId> left = new HashSet<>();
         var now = clock.instant();
@@ -75,22 +75,26 @@ class CustomerReadModel {
                         where customer.version < excluded.version
                         returning id, has_left
                         """)
-                .param("ids", texts(copies, StoredCustomer::id))
-                .param("versions", longs(copies, StoredCustomer::version))
-                .param("emails", texts(copies, StoredCustomer::email))
-                .param("names", texts(copies, StoredCustomer::name))
-                .param("locales", texts(copies, StoredCustomer::locale))
-                .param("lefts", booleans(copies, StoredCustomer::hasLeft))
-                .param("groups", texts(copies, CustomerReadModel::groupsAsArray))
-                .param("unclaimed", booleans(copies, copy -> copy.membership().unclaimed()))
-                .param("unconfirmed", booleans(copies, copy -> copy.membership().unconfirmed()))
-                .param("consents", ofConsent(copies, AdvertisingDecision::at))
-                .param("refusals", booleans(copies, StoredCustomer::refusesAdvertising))
-                .param("minors", booleans(copies, StoredCustomer::isMinor))
-                .param("tokens", ofConsent(copies, AdvertisingDecision::unsubscribeToken))
+                .param("ids", texts(customers, StoredCustomer::id))
+                .param("versions", longs(customers, StoredCustomer::version))
+                .param("emails", texts(customers, StoredCustomer::email))
+                .param("names", texts(customers, StoredCustomer::name))
+                .param("locales", texts(customers, StoredCustomer::locale))
+                .param("lefts", booleans(customers, StoredCustomer::hasLeft))
+                .param("groups", texts(customers, CustomerReadModel::groupsAsArray))
+                .param(
+                        "unclaimed",
+                        booleans(customers, customer -> customer.membership().unclaimed()))
+                .param(
+                        "unconfirmed",
+                        booleans(customers, customer -> customer.membership().unconfirmed()))
+                .param("consents", ofConsent(customers, AdvertisingDecision::at))
+                .param("refusals", booleans(customers, StoredCustomer::refusesAdvertising))
+                .param("minors", booleans(customers, StoredCustomer::isMinor))
+                .param("tokens", ofConsent(customers, AdvertisingDecision::unsubscribeToken))
                 .param(
                         "renewals",
-                        ofConsent(copies, consent -> ConsentRenewals.next(consent.at(), now)))
+                        ofConsent(customers, consent -> ConsentRenewals.next(consent.at(), now)))
                 .query(row -> {
                     var id = new CustomerId(row.getObject("id", UUID.class));
                     (row.getBoolean("has_left") ? left : reachable).add(id);
@@ -98,15 +102,17 @@ class CustomerReadModel {
         return new Changed(reachable, left);
     }
 
-    private static String groupsAsArray(StoredCustomer copy) {
-        return copy.membership().groups().stream()
+    private static String groupsAsArray(StoredCustomer customer) {
+        return customer.membership().groups().stream()
                 .map(CustomerGroupId::toString)
                 .collect(Collectors.joining(",", "{", "}"));
     }
 
     private static @Nullable String[] ofConsent(
-            Collection<StoredCustomer> copies, Function<AdvertisingDecision, Object> column) {
-        return texts(copies, copy -> Optional.ofNullable(copy.consent()).map(column).orElse(null));
+            Collection<StoredCustomer> customers, Function<AdvertisingDecision, Object> column) {
+        return texts(
+                customers,
+                customer -> Optional.ofNullable(customer.consent()).map(column).orElse(null));
     }
 
     /// Returns those of the customers who have deleted their accounts.
@@ -117,6 +123,6 @@ class CustomerReadModel {
                 .set();
     }
 
-    /// The customers whose copies were newer.
+    /// The customers whose versions were newer.
     record Changed(Set<CustomerId> reachable, Set<CustomerId> left) {}
 }

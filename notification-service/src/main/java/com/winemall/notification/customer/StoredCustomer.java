@@ -23,7 +23,7 @@ record StoredCustomer(
 
     private static final Membership NONE = new Membership(List.of(), false, false, null);
 
-    /// Returns no copy for the event about a new VIP, which has no address. Storing that event's
+    /// Returns nothing for the event about a new VIP, which has no address. Storing that event's
     /// version would make an older event with a new address look outdated.
     static Stream<StoredCustomer> of(UserEvent event) {
         return switch (event) {

@@ -1,4 +1,4 @@
-/// Names, addresses, languages, groups and consents of customers, copied from user-service's
+/// Names, addresses, languages, groups and consents of customers, as a read model of user-service's
 /// events.
 @ApplicationModule(
         allowedDependencies = {"content", "mail", "reminder", "restock", "staff", "webhook"})

@@ -16,7 +16,7 @@ public class MailLocks {
     /// The mails that the same transactions change. `ORDERS` comes last, so that [#lockAll] does
     /// not hold up these mails while it waits for a large batch of others.
     public enum Group {
-        /// The copies of customers, and the mails about their accounts.
+        /// The read model of customers, and the mails about their accounts.
         CUSTOMERS,
         /// Announcements and their corrections.
         ANNOUNCEMENTS,

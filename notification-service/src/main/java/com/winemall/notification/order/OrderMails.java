@@ -200,14 +200,14 @@ final class OrderMails {
                 : event.orderId().toString();
     }
 
-    /// A restated event has the order's present version, which another mail may have in its cause.
-    /// So the audit's name for the mail takes the place of the version.
-    static String causeOf(RepublishedEvent restated) {
-        var event = restated.event();
+    /// A republished event has the order's present version, which another mail may have in its
+    /// cause. So the audit's name for the mail takes the place of the version.
+    static String causeOf(RepublishedEvent republished) {
+        var event = republished.event();
         var order = event.orderId().toString();
         return causeOf(event).equals(order)
                 ? order
-                : order + "/" + restated.item().toLowerCase(Locale.ROOT);
+                : order + "/" + republished.item().toLowerCase(Locale.ROOT);
     }
 
     /// The pick-up reminder needs a cause of its own. The order's id is the cause of the payment

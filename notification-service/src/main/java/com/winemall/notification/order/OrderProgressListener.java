@@ -106,12 +106,12 @@ class OrderProgressListener extends MailListener<OrderEvent> {
 
     /// Writes the customers' mails for events that never arrived, and makes up for what these
     /// events do to reminders.
-    void writeMissing(List<RepublishedEvent> restated) {
+    void writeMissing(List<RepublishedEvent> republished) {
         locks.lock(MailLocks.Group.ORDERS);
-        var events = restated.stream().map(RepublishedEvent::event).toList();
+        var events = republished.stream().map(RepublishedEvent::event).toList();
         settle(events);
         mails.write(
-                restated.stream()
+                republished.stream()
                         .flatMap(it -> toCustomer(it.event(), OrderMails.causeOf(it)))
                         .toList());
         reminders.extendPickups(only(OrderEvent.OrderReady.class, events));

@@ -35,7 +35,7 @@ record LostSale(CustomerId customerId, ProductId productId, Instant orderedAt) {
     /// topics, in any order.
     ///
     /// @param last absent if the product has never come back
-    boolean isMendedBy(@Nullable StockReplenished last, Instant now) {
+    boolean isRestockedBy(@Nullable StockReplenished last, Instant now) {
         return last != null
                 && !last.at().isBefore(orderedAt)
                 && last.at().plus(RECENT).isAfter(now);

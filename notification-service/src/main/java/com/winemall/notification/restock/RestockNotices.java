@@ -107,12 +107,12 @@ public class RestockNotices {
                 subscriptions.lockLastRestocks(
                         losses.stream().map(LostSale::productId).collect(Collectors.toSet()));
         var now = clock.instant();
-        var mended =
+        var restocked =
                 losses.stream()
-                        .filter(loss -> loss.isMendedBy(last.get(loss.productId()), now))
+                        .filter(loss -> loss.isRestockedBy(last.get(loss.productId()), now))
                         .collect(Collectors.toSet());
         mails.write(
-                subscriptions.subscribe(losses, mended).stream()
+                subscriptions.subscribe(losses, restocked).stream()
                         .map(loss ->
                                 mail(
                                         Objects.requireNonNull(last.get(loss.productId())),

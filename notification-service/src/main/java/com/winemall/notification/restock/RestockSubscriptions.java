@@ -132,9 +132,10 @@ public class RestockSubscriptions {
     /// Subscribes the customers, except those who are already subscribed, have opted out, refuse
     /// advertising, or have left.
     ///
-    /// @param mended the losses of products that have come back since; a mail is counted for them
+    /// @param restocked the losses of products that have come back since; a mail is counted for
+    ///   them
     /// @return new subscriptions for which a mail was counted
-    List<LostSale> subscribe(List<LostSale> losses, Set<LostSale> mended) {
+    List<LostSale> subscribe(List<LostSale> losses, Set<LostSale> restocked) {
         return jdbc.sql(
                         """
                         with subscribed as (
@@ -161,7 +162,7 @@ public class RestockSubscriptions {
                 .param("products", texts(losses, LostSale::productId))
                 .param("customers", texts(losses, LostSale::customerId))
                 .param("times", texts(losses, LostSale::orderedAt))
-                .param("mails", ints(losses, loss -> mended.contains(loss) ? 1 : 0))
+                .param("mails", ints(losses, loss -> restocked.contains(loss) ? 1 : 0))
                 .query(new SimplePropertyRowMapper<>(LostSale.class))
                 .list();
     }

@@ -47,7 +47,7 @@ class MailClaims {
     private final MailSettings settings;
     private final CurrentSettings shop;
     private final SendRateLimit pace;
-    private final MailQuotas allowances;
+    private final MailQuotas quotas;
     private final Clock clock;
 
     MailClaims(JdbcClient jdbc, MailSettings settings, CurrentSettings shop, Clock clock) {
@@ -55,7 +55,7 @@ class MailClaims {
         this.settings = settings;
         this.shop = shop;
         this.pace = new SendRateLimit(settings.perSecond(), SLOTS_AHEAD);
-        this.allowances = new MailQuotas(jdbc, settings, clock);
+        this.quotas = new MailQuotas(jdbc, settings, clock);
         this.clock = clock;
     }
 
@@ -78,7 +78,7 @@ class MailClaims {
                     .param("length", pace.length(mails.size()).toNanos() / 1000)
                     .update();
         }
-        return allowances.withdrawExcess(mails);
+        return quotas.withdrawExcess(mails);
     }
 
     /// Locks the row with the next slot, so that instances claim one after the other.

@@ -32,7 +32,7 @@ final class MailQuotas {
     }
 
     /// Counts the mails to unconfirmed addresses and those beyond a customer's share, and withdraws
-    /// those that exceed their allowance. Retries, and mails that staff send again, do not count.
+    /// those that exceed their quota. Retries, and mails that staff send again, do not count.
     /// Instances claim one after the other, so they cannot deadlock here.
     ///
     /// @param claimed in the current transaction

@@ -28,16 +28,16 @@ class LostSaleTest {
 
     @Test
     void a_restock_before_the_order_causes_no_notice() {
-        assertThat(loss.isMendedBy(restock(ORDERED.minusMillis(1)), CANCELED)).isFalse();
-        assertThat(loss.isMendedBy(null, CANCELED)).isFalse();
+        assertThat(loss.isRestockedBy(restock(ORDERED.minusMillis(1)), CANCELED)).isFalse();
+        assertThat(loss.isRestockedBy(null, CANCELED)).isFalse();
     }
 
     @Test
     void a_restock_after_the_order_causes_a_notice_within_an_hour() {
         var hourLater = ORDERED.plus(Duration.ofHours(1));
 
-        assertThat(loss.isMendedBy(restock(ORDERED), hourLater.minusMillis(1))).isTrue();
-        assertThat(loss.isMendedBy(restock(ORDERED), hourLater)).isFalse();
+        assertThat(loss.isRestockedBy(restock(ORDERED), hourLater.minusMillis(1))).isTrue();
+        assertThat(loss.isRestockedBy(restock(ORDERED), hourLater)).isFalse();
     }
 
     @Test

@@ -40,7 +40,8 @@ class AuditConclusion {
     }
 
     /// Adds this service's own checks, stores the findings and the result, and has order-service
-    /// hold the orders that are in doubt. After a rewind, that lets the other orders leave again.
+    /// hold the orders that are in doubt. After a data loss, that lets the other orders leave
+    /// again.
     ///
     /// @return the checks without the violations that operators have acknowledged
     List<Check> draw(AuditScope scope, List<Check> ofOthers, String authorization) {

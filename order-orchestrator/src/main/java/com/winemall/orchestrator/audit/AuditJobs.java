@@ -45,9 +45,9 @@ class AuditJobs {
                 .single();
     }
 
-    /// Claims an audit that was left unfinished, is requested, follows a rewind or is due. That
-    /// after a rewind keeps a distance from the last run, because it is repeated until all services
-    /// answer.
+    /// Claims an audit that was left unfinished, is requested, follows a data loss or is due. That
+    /// after a data loss keeps a distance from the last run, because it is repeated until all
+    /// services answer.
     ///
     /// @param isScheduled whether scheduled audits are turned on
     /// @return empty if there is none, or another run has the lease

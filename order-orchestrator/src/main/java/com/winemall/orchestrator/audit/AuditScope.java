@@ -21,13 +21,14 @@ sealed interface AuditScope {
         return unresolved().stream().anyMatch(it -> it.subject().equals(id) && it.ruleId() == rule);
     }
 
-    /// The rewinds for which order-service keeps all orders in the shop until this run has ended.
+    /// The data losses for which order-service keeps all orders in the shop until this run has
+    /// ended.
     default Set<NoticedDataLoss> dataLosses() {
         return Set.of();
     }
 
-    /// Whether a paid order that breaks this rule counts even if it has just changed. After a
-    /// rewind, an order would otherwise escape its hold because staff were packing it.
+    /// Whether a paid order that breaks this rule counts even if it has just changed. After a data
+    /// loss, an order would otherwise escape its hold because staff were packing it.
     default boolean isStrictAbout(AuditRule rule) {
         return rule.holdsOrder() && !dataLosses().isEmpty();
     }

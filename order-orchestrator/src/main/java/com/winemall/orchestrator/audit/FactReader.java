@@ -31,35 +31,33 @@ final class FactReader {
     /// @throws RestClientException see [#page]
     <T> void forEachPage(
             FactList list,
-            FactFilter selection,
+            FactFilter filter,
             Class<T> type,
             Function<T, UUID> id,
             Consumer<List<T>> action) {
-        List<T> rows = page(list, selection, BEFORE_ALL, type);
+        List<T> rows = page(list, filter, BEFORE_ALL, type);
         while (!rows.isEmpty()) {
             action.accept(rows);
-            rows = page(list, selection, id.apply(rows.getLast()), type);
+            rows = page(list, filter, id.apply(rows.getLast()), type);
         }
     }
 
     /// Returns all selected rows by their ids.
     ///
     /// @throws RestClientException see [#page]
-    <T> Map<UUID, T> byId(
-            FactList list, FactFilter selection, Class<T> type, Function<T, UUID> id) {
+    <T> Map<UUID, T> byId(FactList list, FactFilter filter, Class<T> type, Function<T, UUID> id) {
         Map<UUID, T> all = new HashMap<>();
-        forEachPage(
-                list, selection, type, id, rows -> rows.forEach(it -> all.put(id.apply(it), it)));
+        forEachPage(list, filter, type, id, rows -> rows.forEach(it -> all.put(id.apply(it), it)));
         return all;
     }
 
     /// Returns the next selected rows after an id, or none at the end of the list.
     ///
     /// @throws RestClientException if the service does not answer, or its rows are not of this type
-    <T> List<T> page(FactList list, FactFilter selection, UUID after, Class<? extends T> type) {
+    <T> List<T> page(FactList list, FactFilter filter, UUID after, Class<? extends T> type) {
         var api = clients.withToken(AuditApi.class, list.service(), authorization.get());
         try {
-            return selection.page(api, list.name(), after).stream()
+            return filter.page(api, list.name(), after).stream()
                     .<T>map(row -> JsonMapper.shared().convertValue(row, type))
                     .toList();
         } catch (JacksonException e) {

@@ -28,7 +28,7 @@ enum FactSource {
     }
 
     /// @throws org.springframework.web.client.RestClientException if the service does not answer
-    List<Fact> read(FactReader reader, FactFilter selection, UUID after) {
-        return reader.page(new FactList(service, list), selection, after, type);
+    List<Fact> read(FactReader reader, FactFilter filter, UUID after) {
+        return reader.page(new FactList(service, list), filter, after, type);
     }
 }

@@ -27,11 +27,11 @@ final class ReadModelAudit {
 
     /// @param lag is added to the grace period for a difference that is no finding yet
     Check check(
-            ReadModelRule rule, AuditScope scope, FactFilter selection, Instant now, Duration lag) {
+            ReadModelRule rule, AuditScope scope, FactFilter filter, Instant now, Duration lag) {
 
         var grace = rule.id().grace();
         try {
-            var suspects = differences(rule, selection);
+            var suspects = differences(rule, filter);
             boolean isStrict = scope.isStrictAbout(rule.id());
             suspects.removeIf(it ->
                     !isStrict
@@ -55,33 +55,34 @@ final class ReadModelAudit {
         }
     }
 
-    /// Returns the selected originals whose copies lack something, ordered by id.
+    /// Returns the selected rows of the source whose read models lack something, ordered by id.
     ///
     /// @throws RestClientException if a service does not answer
-    List<Difference> differences(ReadModelRule rule, FactFilter selection) {
+    List<Difference> differences(ReadModelRule rule, FactFilter filter) {
         List<Difference> differences = new ArrayList<>();
         reader.forEachPage(
-                rule.original(),
-                selection,
+                rule.source(),
+                filter,
                 Items.class,
                 Items::id,
-                originals -> {
-                    var copies = copiesOf(rule, originals);
-                    for (var original : originals) {
-                        var copy = copies.get(original.id());
-                        Set<String> missing = new TreeSet<>(original.items());
-                        missing.removeAll(copy == null ? rule.withoutCopy() : copy.items());
+                sources -> {
+                    var readModels = readModelsOf(rule, sources);
+                    for (var source : sources) {
+                        var readModel = readModels.get(source.id());
+                        Set<String> missing = new TreeSet<>(source.items());
+                        missing.removeAll(
+                                readModel == null ? rule.itemsIfAbsent() : readModel.items());
                         if (!missing.isEmpty()) {
-                            differences.add(new Difference(original, copy, missing));
+                            differences.add(new Difference(source, readModel, missing));
                         }
                     }
                 });
         return differences;
     }
 
-    private Map<UUID, Items> copiesOf(ReadModelRule rule, List<Items> originals) {
-        var ids = originals.stream().map(Items::id).toList();
-        return reader.byId(rule.copy(), FactFilter.of(ids), Items.class, Items::id);
+    private Map<UUID, Items> readModelsOf(ReadModelRule rule, List<Items> sources) {
+        var ids = sources.stream().map(Items::id).toList();
+        return reader.byId(rule.readModel(), FactFilter.of(ids), Items.class, Items::id);
     }
 
     /// What one service knows about an order, a member, a wine or a sale.
@@ -95,11 +96,11 @@ final class ReadModelAudit {
         }
     }
 
-    /// @param missing the items of the original that the copy lacks
-    record Difference(Items original, @Nullable Items copy, Set<String> missing) {
+    /// @param missing the items of the source that the read model lacks
+    record Difference(Items source, @Nullable Items readModel, Set<String> missing) {
 
         UUID id() {
-            return original.id();
+            return source.id();
         }
 
         /// Returns the first word of each missing item.
@@ -108,15 +109,15 @@ final class ReadModelAudit {
         }
 
         private boolean hasChangedSince(Instant moment) {
-            return original.hasChangedSince(moment)
-                    || (copy != null && copy.hasChangedSince(moment));
+            return source.hasChangedSince(moment)
+                    || (readModel != null && readModel.hasChangedSince(moment));
         }
 
         private String describe(ReadModelRule rule) {
             return "%s: %s lacks %s"
                     .formatted(
                             id(),
-                            rule.copy().service().id(),
+                            rule.readModel().service().id(),
                             missingKinds().stream().distinct().collect(joining(", ")));
         }
     }

@@ -5,12 +5,12 @@ import com.winemall.starter.clients.ShopService;
 import java.util.List;
 import java.util.Set;
 
-/// Something that one service knows only from the events of another one, so that a lost event
+/// A read model is what one service knows only from the events of another one, so that a lost event
 /// leaves it wrong for good. Both services list `items` for each order, member, wine or sale, and
-/// the copy must have every item of the original (ADR 70).
+/// the read model must have every item of its source (ADR 70).
 ///
-/// @param withoutCopy the items that count as copied if the copy's list does not have the id
-record ReadModelRule(AuditRule id, FactList original, FactList copy, Set<String> withoutCopy) {
+/// @param itemsIfAbsent the items that count as present if the read model does not list the id
+record ReadModelRule(AuditRule id, FactList source, FactList readModel, Set<String> itemsIfAbsent) {
 
     static final ReadModelRule MEMBERS =
             new ReadModelRule(

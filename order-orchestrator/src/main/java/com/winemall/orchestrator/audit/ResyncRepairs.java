@@ -24,8 +24,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/// Mends what lost events have left out. Kafka seldom loses only one record, so the same repair is
-/// also offered for all open findings of the rule at once.
+/// Resyncs the read models that have missed events. Kafka seldom loses only one record, so the same
+/// repair is also offered for all open findings of the rule at once.
 @Component
 class ResyncRepairs implements Repair {
 
@@ -46,7 +46,7 @@ class ResyncRepairs implements Repair {
 
     @Override
     public RepairKind kind() {
-        return RepairKind.MEND_COPY;
+        return RepairKind.RESYNC;
     }
 
     @Override
@@ -66,7 +66,7 @@ class ResyncRepairs implements Repair {
                         kind.name(),
                         text(kind + ".title"),
                         steps(kind, own),
-                        () -> mend(kind, own, request)));
+                        () -> resync(kind, own, request)));
         var all =
                 differences(rule, openFindings(request), request).stream()
                         .filter(it -> kindOf(rule, it) == kind)
@@ -78,7 +78,7 @@ class ResyncRepairs implements Repair {
                             kind + "_FOR_ALL",
                             text("all.title"),
                             List.of(new Step(text(kind + ".all", all.size()), null)),
-                            () -> all.forEach(it -> mend(kind, it, request))));
+                            () -> all.forEach(it -> resync(kind, it, request))));
         }
         return plans;
     }
@@ -108,10 +108,10 @@ class ResyncRepairs implements Repair {
 
     /// A member whom notification-service knows as deleted has come back with a restored database.
     private static Kind kindOf(ReadModelRule rule, Difference difference) {
-        var copy = difference.copy();
+        var readModel = difference.readModel();
         if (rule.equals(ReadModelRule.MEMBERS)
-                && copy != null
-                && copy.items().contains("DELETION")) {
+                && readModel != null
+                && readModel.items().contains("DELETION")) {
             return Kind.DELETE_ACCOUNT_AGAIN;
         }
         return Stream.of(Kind.values())
@@ -135,13 +135,13 @@ class ResyncRepairs implements Repair {
         };
     }
 
-    private void mend(Kind kind, Difference difference, Request request) {
+    private void resync(Kind kind, Difference difference, Request request) {
         var gap =
                 new Resync.Gap(
                         difference.id(),
                         difference.missing(),
-                        versionOf(difference.original()),
-                        versionOf(difference.copy()));
+                        versionOf(difference.source()),
+                        versionOf(difference.readModel()));
         switch (kind) {
             case PUBLISH_MEMBER, PUBLISH_DELETION ->
                     call(ShopService.USERS, "member", gap, request);
@@ -155,7 +155,7 @@ class ResyncRepairs implements Repair {
     }
 
     private void call(ShopService service, String repair, Resync.Gap gap, Request request) {
-        clients.withToken(RepairApi.class, service, request.authorization()).mend(repair, gap);
+        clients.withToken(RepairApi.class, service, request.authorization()).resync(repair, gap);
     }
 
     /// The timeline comes first, because the finding stays until the mails are written.

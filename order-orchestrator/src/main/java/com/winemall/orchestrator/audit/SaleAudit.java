@@ -22,17 +22,17 @@ final class SaleAudit {
     private static final FactList UNITS = new FactList(ShopService.PRODUCTS, "sale-units");
 
     private final FactReader reader;
-    private final FactFilter selection;
+    private final FactFilter filter;
 
-    SaleAudit(FactReader reader, FactFilter selection) {
+    SaleAudit(FactReader reader, FactFilter filter) {
         this.reader = reader;
-        this.selection = selection;
+        this.filter = filter;
     }
 
     Check check() {
         try {
             var before = sales();
-            var units = reader.byId(UNITS, selection, Units.class, Units::saleId);
+            var units = reader.byId(UNITS, filter, Units.class, Units::saleId);
             var after = sales();
             var problems =
                     before.values().stream()
@@ -77,7 +77,7 @@ final class SaleAudit {
     }
 
     private Map<UUID, Sale> sales() {
-        return reader.byId(SALES, selection, Sale.class, Sale::saleId);
+        return reader.byId(SALES, filter, Sale.class, Sale::saleId);
     }
 
     /// @param available the earmarked units that product-service has reported to the sale

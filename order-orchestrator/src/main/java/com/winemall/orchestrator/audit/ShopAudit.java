@@ -36,7 +36,7 @@ import org.springframework.web.client.RestClientException;
 @Component
 class ShopAudit {
 
-    /// In a rush, the consumers that write mails and keep copies fall behind the orders. So a
+    /// In a rush, the consumers that write mails and keep read models fall behind the orders. So a
     /// scheduled audit extends their grace period to three minutes before it takes an event for
     /// lost. That has to be shorter than [AuditProgress#OVERLAP].
     private static final Duration LAG_TOLERATED = Duration.ofSeconds(170);
@@ -65,16 +65,16 @@ class ShopAudit {
         this.clock = clock;
     }
 
-    /// If order-service does not answer, no rewind counts as audited, and no audit is postponed.
+    /// If order-service does not answer, no data loss counts as audited, and no audit is postponed.
     AuditTiming timing() {
         try {
             return clients.withServiceKey(AuditTimingApi.class, ShopService.ORDERS).timing();
         } catch (RestClientException e) {
             if (e instanceof HttpClientErrorException) {
-                log.atWarn().setCause(e).log("order-service refused to name its rewinds");
+                log.atWarn().setCause(e).log("order-service refused to name its data losses");
             } else {
                 // An outage has alerts of its own, and the audit reports it.
-                log.atDebug().setCause(e).log("rewinds not read from order-service");
+                log.atDebug().setCause(e).log("data losses not read from order-service");
             }
             return new AuditTiming(Set.of(), false);
         }
@@ -120,7 +120,7 @@ class ShopAudit {
             }
             steps.stepDone();
         }
-        var selection =
+        var filter =
                 switch (scope) {
                     case AuditScope.Everything _ -> new FactFilter.All(pageSize);
                     case AuditScope.Changes(_, var since, var suspects, _) -> {
@@ -131,14 +131,14 @@ class ShopAudit {
                 };
         steps.expectOrders(scope instanceof AuditScope.Everything ? sagas.count() : changed.size());
         var reader = new FactReader(clients, authorization);
-        checks.addAll(compare(reader, scope, selection, pageSize, lag, steps));
+        checks.addAll(compare(reader, scope, filter, pageSize, lag, steps));
         steps.allOrdersDone();
-        var copies = new ReadModelAudit(reader);
+        var readModels = new ReadModelAudit(reader);
         for (var rule : ReadModelRule.ALL) {
-            checks.add(copies.check(rule, scope, selection, clock.instant(), lag));
+            checks.add(readModels.check(rule, scope, filter, clock.instant(), lag));
             steps.stepDone();
         }
-        checks.add(new SaleAudit(reader, selection).check());
+        checks.add(new SaleAudit(reader, filter).check());
         steps.stepDone();
 
         return checks;
@@ -147,13 +147,13 @@ class ShopAudit {
     private List<Check> compare(
             FactReader reader,
             AuditScope scope,
-            FactFilter selection,
+            FactFilter filter,
             int pageSize,
             Duration lag,
             AuditSteps steps) {
         Map<FactSource, FactCursor> cursors = new EnumMap<>(FactSource.class);
         for (var source : FactSource.values()) {
-            cursors.put(source, new FactCursor(after -> source.read(reader, selection, after)));
+            cursors.put(source, new FactCursor(after -> source.read(reader, filter, after)));
         }
         var suspects = suspects(scope, cursors, pageSize, lag, steps);
         return OrderRule.ALL.stream().map(rule -> check(rule, suspects, cursors, reader)).toList();

@@ -31,7 +31,7 @@ import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.client.HttpClientErrorException;
 import org.springframework.web.client.RestClientException;
 
-/// Shows administrators which databases went back in time and which clocks differ. It calls the
+/// Shows administrators which databases have lost data and which clocks differ. It calls the
 /// services with the administrator's own token.
 @RestController
 @RequestMapping("/api/databases")
@@ -45,7 +45,8 @@ class DatabasesController {
         this.clients = clients;
     }
 
-    @Operation(summary = "List the databases of all services, with rewinds and differing clocks")
+    @Operation(
+            summary = "List the databases of all services, with data losses and differing clocks")
     @GetMapping
     Databases list(
             @Parameter(hidden = true) @RequestHeader(HttpHeaders.AUTHORIZATION)
@@ -66,9 +67,9 @@ class DatabasesController {
         return new Databases(databases, unavailable);
     }
 
-    /// Says that what the database has lost is repaired. The shop sells again when no rewind that
-    /// stops it is open.
-    @Operation(summary = "Resolve the rewind of a database")
+    /// Says that what the database has lost is repaired. The shop sells again when no data loss
+    /// that stops it is open.
+    @Operation(summary = "Resolve the data loss of a database")
     @PostMapping("/{service}/rewinds/{id}/resolution")
     DatabaseState resolve(
             @PathVariable String service,
@@ -83,14 +84,15 @@ class DatabasesController {
         try {
             return clients.withToken(DatabaseApi.class, target, authorization).resolve(id, body);
         } catch (HttpClientErrorException.NotFound _) {
-            throw new ProblemException(CommonProblem.NOT_FOUND, service + " has no rewind " + id);
+            throw new ProblemException(
+                    CommonProblem.NOT_FOUND, service + " has no data loss " + id);
         } catch (HttpClientErrorException.BadRequest _) {
             throw ProblemException.invalid("reason", "cannot be stored");
         } catch (RestClientException e) {
             log.atWarn()
                     .addKeyValue("target", service)
                     .addKeyValue("reason", e.toString())
-                    .log("rewind not resolved");
+                    .log("data loss not resolved");
             throw new ProblemException(
                     CommonProblem.SERVICE_UNAVAILABLE, service + " does not answer; try again");
         }

@@ -26,7 +26,7 @@ public record LogEntry(
         @Nullable Message message,
         Instant at) {
 
-    private static final String RESTATED = "restate-lost-event";
+    private static final String REPUBLISHED = "restate-lost-event";
 
     /// An entry about a message that changes nothing in the saga.
     static LogEntry of(
@@ -43,12 +43,12 @@ public record LogEntry(
     /// An entry about an event that was lost, and that a repair has added.
     ///
     /// @param at when the event happened, which is before the entries that were added meanwhile
-    static LogEntry restated(Saga saga, Message event, Instant at) {
-        return of(Kind.ORDER, saga, RESTATED, null, event, at);
+    static LogEntry republished(Saga saga, Message event, Instant at) {
+        return of(Kind.ORDER, saga, REPUBLISHED, null, event, at);
     }
 
-    public boolean wasRestated() {
-        return RESTATED.equals(step);
+    public boolean wasRepublished() {
+        return REPUBLISHED.equals(step);
     }
 
     public enum Kind {

@@ -47,7 +47,7 @@ public class LostMessages {
     /// Adds the events that the saga's log lacks. They cannot be compared one by one, so if the log
     /// has fewer events of a type, the newest ones are taken to be missing.
     ///
-    /// @param events all that order-service can restate, the oldest first
+    /// @param events all that order-service can republish, the oldest first
     public void completeTimeline(OrderId order, List<RepublishedEvent> events) {
         var saga = sagas.lock(Set.of(order)).get(order);
         if (saga == null) {
@@ -60,10 +60,10 @@ public class LostMessages {
             }
         }
         List<Logged> missing = new ArrayList<>();
-        for (var restated : events) {
-            var event = restated.event();
+        for (var republished : events) {
+            var event = republished.event();
             if (!logged.remove(event.getClass())) {
-                missing.add(new Logged(order, LogEntry.restated(saga, event, restated.at())));
+                missing.add(new Logged(order, LogEntry.republished(saga, event, republished.at())));
             }
         }
         sagas.append(missing);

@@ -22,13 +22,13 @@ public class StuckReasons {
     private final Decider decider;
     private final SagaTimes times;
     private final SagaMetrics metrics;
-    private final ConsumerLag backlogs;
+    private final ConsumerLag lag;
 
-    StuckReasons(Decider decider, SagaTimes times, SagaMetrics metrics, ConsumerLag backlogs) {
+    StuckReasons(Decider decider, SagaTimes times, SagaMetrics metrics, ConsumerLag lag) {
         this.decider = decider;
         this.times = times;
         this.metrics = metrics;
-        this.backlogs = backlogs;
+        this.lag = lag;
     }
 
     /// Returns the reason for each saga that is stuck. The other sagas are left out.
@@ -90,8 +90,7 @@ public class StuckReasons {
             metrics.recentDurations(step.name(), pending.direction()).ifPresent(facts::add);
         }
         known.computeIfAbsent(
-                        step.participant(),
-                        participant -> backlogs.of(participant, command.topic()))
+                        step.participant(), participant -> lag.of(participant, command.topic()))
                 .ifPresent(facts::add);
         if (inQueue || pending.attempts() >= ALERT_AFTER_ATTEMPTS) {
             facts.add("needs an operator");

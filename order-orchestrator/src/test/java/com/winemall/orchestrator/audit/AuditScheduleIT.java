@@ -49,7 +49,7 @@ class AuditScheduleIT {
     private static final Duration INTERVAL = Duration.ofMinutes(15);
     private static final Duration RECHECK = AuditResults.RECHECK_DELAY;
     private static final AuditTiming QUIET = new AuditTiming(Set.of(), false);
-    private static final NoticedDataLoss REWIND =
+    private static final NoticedDataLoss DATA_LOSS =
             new NoticedDataLoss("order-service", Instant.parse("2026-03-05T04:00:00.123456Z"));
     private static final String SECRET = "a secret that is long enough for a test";
 
@@ -333,8 +333,8 @@ class AuditScheduleIT {
     }
 
     @Test
-    void a_rewind_starts_audits_until_one_has_checked_all_rules_that_hold_orders() {
-        services.says(new AuditTiming(Set.of(REWIND), true));
+    void a_data_loss_starts_audits_until_one_has_checked_all_rules_that_hold_orders() {
+        services.says(new AuditTiming(Set.of(DATA_LOSS), true));
         services.says("orders", Check.notRun(AuditRule.PAYMENT_MATCHES_PROVIDER, "no answer"));
         var schedule = schedule(Duration.ZERO);
 
@@ -346,13 +346,13 @@ class AuditScheduleIT {
         leaseAgesBy(RECHECK);
         schedule.runIfDue();
 
-        assertThat(services.audited()).containsExactly(REWIND);
+        assertThat(services.audited()).containsExactly(DATA_LOSS);
     }
 
     @Test
-    void an_audit_does_not_count_for_a_rewind_that_happens_while_it_runs() {
+    void an_audit_does_not_count_for_a_data_loss_that_happens_while_it_runs() {
         jobs.request(AuditKind.EVERYTHING);
-        services.beforeAnswer(_ -> services.says(new AuditTiming(Set.of(REWIND), false)));
+        services.beforeAnswer(_ -> services.says(new AuditTiming(Set.of(DATA_LOSS), false)));
 
         schedule(INTERVAL).runIfDue();
 

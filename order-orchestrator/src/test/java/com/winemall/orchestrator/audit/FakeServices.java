@@ -65,7 +65,7 @@ final class FakeServices implements AutoCloseable {
         list("/coupons/audit/live-redemptions");
         list("/notifications/audit/told-customers");
         ReadModelRule.ALL.stream()
-                .flatMap(rule -> Stream.of(rule.original(), rule.copy()))
+                .flatMap(rule -> Stream.of(rule.source(), rule.readModel()))
                 .distinct()
                 .forEach(facts -> list(pathOf(facts)));
         for (var service :
@@ -122,7 +122,7 @@ final class FakeServices implements AutoCloseable {
         timing = answer;
     }
 
-    /// The rewinds that order-service was told are audited.
+    /// The data losses that order-service was told are audited.
     List<NoticedDataLoss> audited() {
         return List.copyOf(audited);
     }

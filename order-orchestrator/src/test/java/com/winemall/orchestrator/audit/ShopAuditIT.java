@@ -282,7 +282,7 @@ class ShopAuditIT {
         var copied = ReadModelRule.MAILS.id();
         services.knows(orderIs(order, "PREPARING"));
         services.knows(
-                ReadModelRule.MAILS.original(),
+                ReadModelRule.MAILS.source(),
                 new Items(id, Set.of("ORDER_PAID"), null, clock.instant()));
 
         clock.advance(Duration.ofMinutes(1));
@@ -297,21 +297,22 @@ class ShopAuditIT {
     }
 
     @Test
-    void a_copy_that_lacks_an_item_is_found_unless_it_is_recent_or_arrives_meanwhile() {
+    void a_read_model_that_lacks_an_item_is_found_unless_it_is_recent_or_arrives_meanwhile() {
         var rule = ReadModelRule.MAILS;
         var ids = Stream.generate(UUID::randomUUID).limit(4).toList();
         var old = clock.instant().minus(GRACE).minusMillis(1);
         var due = Set.of("ORDER_PAID", "ORDER_READY 2");
         for (var id : ids) {
             var since = id.equals(ids.get(1)) ? clock.instant() : old;
-            services.knows(rule.original(), new Items(id, due, null, since));
+            services.knows(rule.source(), new Items(id, due, null, since));
             services.knows(
-                    rule.copy(), new Items(id, Set.of("ORDER_PAID", "ORDER_READY 1"), null, null));
+                    rule.readModel(),
+                    new Items(id, Set.of("ORDER_PAID", "ORDER_READY 1"), null, null));
         }
-        services.knows(rule.copy(), new Items(ids.get(2), due, null, null));
+        services.knows(rule.readModel(), new Items(ids.get(2), due, null, null));
         services.beforeAnswer(path -> {
             if (path.contains("/due-mails?ids=")) {
-                services.knows(rule.copy(), new Items(ids.get(3), due, null, null));
+                services.knows(rule.readModel(), new Items(ids.get(3), due, null, null));
             }
         });
 
@@ -507,17 +508,17 @@ class ShopAuditIT {
     }
 
     @Test
-    void after_a_rewind_a_paid_order_is_named_although_staff_keep_changing_it() {
+    void after_a_data_loss_a_paid_order_is_named_although_staff_keep_changing_it() {
         var order = ended();
         var id = order.orderId().value();
         services.knows(
-                ReadModelRule.SHIPMENTS.copy(),
+                ReadModelRule.SHIPMENTS.readModel(),
                 new ReadModelAudit.Items(id, Set.of("SENT"), null, null));
         services.beforeAnswer(_ -> {
             clock.advance(Duration.ofMillis(1));
             services.knows(orderIs(order, "PREPARING"));
             services.knows(
-                    ReadModelRule.SHIPMENTS.original(),
+                    ReadModelRule.SHIPMENTS.source(),
                     new ReadModelAudit.Items(id, Set.of("IN_SHOP"), null, clock.instant()));
         });
         var loss = new NoticedDataLoss("order-service", clock.instant());

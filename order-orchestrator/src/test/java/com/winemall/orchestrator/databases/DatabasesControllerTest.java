@@ -31,10 +31,10 @@ import tools.jackson.databind.json.JsonMapper;
 class DatabasesControllerTest {
 
     private static final String TOKEN = "Bearer token";
-    private static final DataLoss REWIND =
+    private static final DataLoss DATA_LOSS =
             new DataLoss(UUID.randomUUID(), Instant.EPOCH, Instant.EPOCH.plusSeconds(3));
-    private static final DatabaseState REWOUND =
-            new DatabaseState("product-service", REWIND, List.of());
+    private static final DatabaseState WITH_DATA_LOSS =
+            new DatabaseState("product-service", DATA_LOSS, List.of());
     private static final DatabaseState WELL = new DatabaseState("product-service", null, List.of());
     private static final DataLossResolution REASON = new DataLossResolution("repaired");
 
@@ -47,8 +47,8 @@ class DatabasesControllerTest {
         var answers =
                 Map.of(
                         "/database",
-                        REWOUND,
-                        "/database/rewinds/" + REWIND.id() + "/resolution",
+                        WITH_DATA_LOSS,
+                        "/database/rewinds/" + DATA_LOSS.id() + "/resolution",
                         WELL);
         products.createContext(
                 "/",
@@ -87,7 +87,7 @@ class DatabasesControllerTest {
         assertThat(controller.list(TOKEN))
                 .isEqualTo(
                         new Databases(
-                                List.of(REWOUND),
+                                List.of(WITH_DATA_LOSS),
                                 List.of(
                                         "coupon-service",
                                         "notification-service",
@@ -98,7 +98,7 @@ class DatabasesControllerTest {
 
     @Test
     void a_resolution_reaches_its_service_with_the_token_of_the_administrator() {
-        assertThat(controller.resolve("product-service", REWIND.id(), REASON, TOKEN))
+        assertThat(controller.resolve("product-service", DATA_LOSS.id(), REASON, TOKEN))
                 .isEqualTo(WELL);
         assertThat(requests).containsExactly("Bearer token {\"reason\":\"repaired\"}");
     }

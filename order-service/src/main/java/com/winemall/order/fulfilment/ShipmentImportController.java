@@ -274,7 +274,7 @@ class ShipmentImportController {
         PICKUP,
         ADDRESS_CHANGED,
         CONTENTS_CHANGED,
-        /// No order leaves the shop until the audit after a rewind has run.
+        /// No order leaves the shop until the audit after a data loss has run.
         SHIPPING_STOPPED,
         /// Only administrators may ship their own orders.
         OWN_ORDER

@@ -66,7 +66,7 @@ class BallotTimer implements PollingJob {
         return 1;
     }
 
-    /// After a rewind, entries or orders may be missing, so ballots wait for staff (ADR 68).
+    /// After a data loss, entries or orders may be missing, so ballots wait for staff (ADR 68).
     @Override
     public int handleDue(int max) {
         var due = ballots.lockDue(clock.instant());

@@ -9,11 +9,11 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class OpeningController {
 
-    private final SettingsReadModel copy;
+    private final SettingsReadModel readModel;
     private final OpeningChecklist checklist;
 
-    OpeningController(SettingsReadModel copy, OpeningChecklist checklist) {
-        this.copy = copy;
+    OpeningController(SettingsReadModel readModel, OpeningChecklist checklist) {
+        this.readModel = readModel;
         this.checklist = checklist;
     }
 
@@ -21,7 +21,7 @@ class OpeningController {
     @GetMapping("/api/opening")
     Checklist checklist() {
         // Another instance may have saved a change within the last second.
-        copy.refresh();
-        return checklist.of(copy.get());
+        readModel.refresh();
+        return checklist.of(readModel.get());
     }
 }

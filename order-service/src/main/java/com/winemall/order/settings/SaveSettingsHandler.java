@@ -46,7 +46,7 @@ class SaveSettingsHandler {
     private final Orders orders;
     private final OrderBatches batches;
     private final DataLosses dataLosses;
-    private final SettingsReadModel copy;
+    private final SettingsReadModel readModel;
     private final SettingsHistory history;
     private final SettingsRules rules;
     private final Outbox outbox;
@@ -58,7 +58,7 @@ class SaveSettingsHandler {
             Orders orders,
             OrderBatches batches,
             DataLosses dataLosses,
-            SettingsReadModel copy,
+            SettingsReadModel readModel,
             SettingsHistory history,
             SettingsRules rules,
             Outbox outbox,
@@ -67,7 +67,7 @@ class SaveSettingsHandler {
         this.orders = orders;
         this.batches = batches;
         this.dataLosses = dataLosses;
-        this.copy = copy;
+        this.readModel = readModel;
         this.history = history;
         this.rules = rules;
         this.outbox = outbox;
@@ -84,24 +84,24 @@ class SaveSettingsHandler {
     void handle(
             Caller editor, long basedOn, SectionName name, Function<ShopSettings, Section> edit) {
         transaction.executeWithoutResult(_ -> save(editor, basedOn, name, edit));
-        copy.refresh();
+        readModel.refresh();
     }
 
     /// Saves all of these sections, or none.
     void handleAll(Caller editor, long basedOn, Map<SectionName, Section> sections) {
         transaction.executeWithoutResult(_ ->
                 sections.forEach((name, section) -> save(editor, basedOn, name, _ -> section)));
-        copy.refresh();
+        readModel.refresh();
     }
 
     private void save(
             Caller editor, long basedOn, SectionName name, Function<ShopSettings, Section> edit) {
         history.lock();
-        var stored = copy.stored().orElse(NOTHING_SAVED);
-        var before = copy.read(stored);
+        var stored = readModel.stored().orElse(NOTHING_SAVED);
+        var before = readModel.read(stored);
         long version = versionAfter(before.version());
         var document = withSection(stored, version, name, edit.apply(before));
-        var after = copy.read(document);
+        var after = readModel.read(document);
 
         var last =
                 history.lastChanges().stream()
@@ -135,7 +135,7 @@ class SaveSettingsHandler {
                     new TransferAccount(account.bank(), account.number(), account.holder()));
         }
 
-        copy.store(document);
+        readModel.store(document);
         history.add(
                 version, name, name.valueIn(before), name.valueIn(after), editor, clock.instant());
         publish(message);
@@ -164,13 +164,13 @@ class SaveSettingsHandler {
     }
 
     /// A version is at least the time in milliseconds. A counter would go back with the database,
-    /// and the copies would ignore the versions that it gave a second time.
+    /// and the read models would ignore the versions that it gave a second time.
     private long versionAfter(long stored) {
-        return Math.max(clock.millis(), Math.max(stored, copy.get().version()) + 1);
+        return Math.max(clock.millis(), Math.max(stored, readModel.get().version()) + 1);
     }
 
-    /// The copies may have a change that this database has lost. The stored settings therefore get
-    /// a new version, which puts them in force everywhere.
+    /// The read models may have a change that this database has lost. The stored settings therefore
+    /// get a new version, which puts them in force everywhere.
     @Scheduled(fixedDelay = 1, timeUnit = TimeUnit.SECONDS)
     void renewAfterDataLoss() {
         var loss = dataLosses.lastNoticedAt().orElse(null);
@@ -182,16 +182,16 @@ class SaveSettingsHandler {
 
     private void renewIfOlderThan(Instant loss) {
         history.lock();
-        var stored = copy.stored().orElse(NOTHING_SAVED);
-        long lostAtMost = Math.max(loss.toEpochMilli(), copy.get().version());
-        if (copy.read(stored).version() < lostAtMost) {
+        var stored = readModel.stored().orElse(NOTHING_SAVED);
+        long lostAtMost = Math.max(loss.toEpochMilli(), readModel.get().version());
+        if (readModel.read(stored).version() < lostAtMost) {
             long version = versionAfter(lostAtMost);
             var document = JSON.writeValueAsString(withVersion(stored, version));
-            copy.store(document);
+            readModel.store(document);
             publish(SettingsChanged.of(version, document));
             log.atInfo()
                     .addKeyValue("version", version)
-                    .log("shop settings published again after a rewind");
+                    .log("shop settings published again after a data loss");
         }
     }
 
@@ -213,8 +213,10 @@ class SaveSettingsHandler {
     @Scheduled(fixedDelay = 15, initialDelay = 15, timeUnit = TimeUnit.MINUTES)
     void publishAgain() {
         transaction.executeWithoutResult(_ ->
-                copy.stored()
-                        .ifPresent(it -> publish(SettingsChanged.of(copy.read(it).version(), it))));
+                readModel
+                        .stored()
+                        .ifPresent(it ->
+                                publish(SettingsChanged.of(readModel.read(it).version(), it))));
     }
 
     private void publish(SettingsChanged message) {

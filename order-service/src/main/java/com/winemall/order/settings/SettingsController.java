@@ -51,7 +51,7 @@ import org.springframework.web.bind.annotation.RestController;
 class SettingsController {
 
     private final DataLosses dataLosses;
-    private final SettingsReadModel copy;
+    private final SettingsReadModel readModel;
     private final SaveSettingsHandler saving;
     private final SettingsHistory history;
     private final SettingsRules rules;
@@ -59,13 +59,13 @@ class SettingsController {
 
     SettingsController(
             DataLosses dataLosses,
-            SettingsReadModel copy,
+            SettingsReadModel readModel,
             SaveSettingsHandler saving,
             SettingsHistory history,
             SettingsRules rules,
             Clock clock) {
         this.dataLosses = dataLosses;
-        this.copy = copy;
+        this.readModel = readModel;
         this.saving = saving;
         this.history = history;
         this.rules = rules;
@@ -76,9 +76,9 @@ class SettingsController {
     @GetMapping("/api/settings")
     SettingsView find() {
         // Another instance may have saved a change within the last second.
-        copy.refresh();
+        readModel.refresh();
         return new SettingsView(
-                copy.get(),
+                readModel.get(),
                 history.lastChanges(),
                 rules.isRegionFixed(),
                 List.of(Locale.getISOCountries()),

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
-/// Stops new orders, entries and payments while a database that they rely on has an open rewind
+/// Stops new orders, entries and payments while a database that they rely on has an open data loss
 /// (ADR 68). The state is kept in memory, so that checking it costs an order no query.
 @Component
 public class DataLossGate extends LoadedAtStart {
@@ -41,7 +41,7 @@ public class DataLossGate extends LoadedAtStart {
         this.published = published;
     }
 
-    /// Returns whether the database of orders, of stock or of sagas has an open rewind.
+    /// Returns whether the database of orders, of stock or of sagas has an open data loss.
     public boolean isSellingStopped() {
         return own.open().isPresent() || hasOpenLoss(PRODUCTS) || hasOpenLoss(SAGAS);
     }
@@ -55,7 +55,8 @@ public class DataLossGate extends LoadedAtStart {
         }
     }
 
-    /// @throws ProblemException `SELLING_STOPPED` while the database of coupons has an open rewind
+    /// @throws ProblemException `SELLING_STOPPED` while the database of coupons has an open data
+    ///   loss
     public void requireCoupons() {
         if (hasOpenLoss(COUPONS)) {
             throw new ProblemException(
@@ -74,8 +75,8 @@ public class DataLossGate extends LoadedAtStart {
         return !hasReadOthers || own.mayHaveUnnoticedLoss();
     }
 
-    /// Returns the last rewind of each database that orders rely on, even if it is resolved. That
-    /// of this service is read from its database.
+    /// Returns the last data loss of each database that orders rely on, even if it is resolved.
+    /// That of this service is read from its database.
     Set<NoticedDataLoss> lastDataLosses() {
         Set<NoticedDataLoss> last = new HashSet<>();
         own.readLastNoticedAt().ifPresent(at -> last.add(new NoticedDataLoss(ORDERS, at)));
@@ -99,13 +100,14 @@ public class DataLossGate extends LoadedAtStart {
             if (!isFailing) {
                 log.atWarn()
                         .setCause(e)
-                        .log("rewinds of other services not read; their last state stays in force");
+                        .log(
+                                "data losses of other services not read; their last state stays in force");
             }
             isFailing = true;
         }
     }
 
-    /// Without this, the first requests of an instance could buy during a rewind, and would be
+    /// Without this, the first requests of an instance could buy after a data loss, and would be
     /// refused a hand-over although there is none.
     ///
     /// The service also starts while Kafka is down. It then lets no order leave until Kafka is

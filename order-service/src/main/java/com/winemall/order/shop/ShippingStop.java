@@ -16,16 +16,16 @@ import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/// No order leaves the shop between a rewind and the first audit after it, because any order may
-/// have lost its cancellation, its refund or its shipment (ADR 68). Resolving the rewind does not
-/// end this stop.
+/// No order leaves the shop between a data loss and the first audit after it, because any order may
+/// have lost its cancellation, its refund or its shipment (ADR 68). Resolving the data loss does
+/// not end this stop.
 @Component
 public class ShippingStop {
 
     private static final Logger log = LoggerFactory.getLogger(ShippingStop.class);
 
-    /// An audit that began sooner after a rewind would take the last payments before it for steps
-    /// that are still under way.
+    /// An audit that began sooner after a data loss would take the last payments before it for
+    /// steps that are still under way.
     private static final Duration GRACE = AuditRule.PAYMENT_MATCHES_PROVIDER.grace();
 
     private final DataLosses own;
@@ -47,7 +47,7 @@ public class ShippingStop {
         return gate.mayHaveUnnoticedLoss() || !unaudited().isEmpty();
     }
 
-    /// Returns the rewinds for which an audit counts if it begins now. There are none until the
+    /// Returns the data losses for which an audit counts if it begins now. There are none until the
     /// latest is old enough, so that one audit serves all databases of a server.
     public Set<NoticedDataLoss> readyForAudit() {
         var dataLosses = unaudited();
@@ -57,7 +57,7 @@ public class ShippingStop {
                 : Set.of();
     }
 
-    /// Returns the rewinds of this service's database that no audit has followed yet.
+    /// Returns the data losses of this service's database that no audit has followed yet.
     public List<DataLoss> ownUnaudited() {
         return own.readNewestFirst().stream()
                 .takeWhile(
@@ -73,7 +73,9 @@ public class ShippingStop {
                     .param("service", loss.service())
                     .param("at", utc(loss.noticedAt()))
                     .update();
-            log.atInfo().addKeyValue("target", loss.service()).log("shop audited after a rewind");
+            log.atInfo()
+                    .addKeyValue("target", loss.service())
+                    .log("shop audited after a data loss");
         }
     }
 

@@ -50,13 +50,13 @@ class OfflinePaymentIT {
 
     @AutoClose private final TestTopic<OrderReply> replies = TestTopic.open(Topics.ORDER_REPLIES);
     @AutoClose private final Shop shop;
-    private final SettingsReadModel copy;
+    private final SettingsReadModel readModel;
     private final JdbcClient jdbc;
     private final Client staff;
 
-    OfflinePaymentIT(@LocalServerPort int port, SettingsReadModel copy, JdbcClient jdbc) {
+    OfflinePaymentIT(@LocalServerPort int port, SettingsReadModel readModel, JdbcClient jdbc) {
         this.shop = new Shop(port);
-        this.copy = copy;
+        this.readModel = readModel;
         this.jdbc = jdbc;
         this.staff = shop.newStaff("CELLAR");
     }
@@ -76,8 +76,8 @@ class OfflinePaymentIT {
     @AfterEach
     void forget_all_changes() {
         jdbc.sql("delete from settings_change").update();
-        copy.store("{\"version\":%d}".formatted(copy.get().version() + 1));
-        copy.refresh();
+        readModel.store("{\"version\":%d}".formatted(readModel.get().version() + 1));
+        readModel.refresh();
     }
 
     @Test
@@ -280,7 +280,7 @@ class OfflinePaymentIT {
         shop.admin
                 .put(
                         "/api/settings/" + section,
-                        "{\"basedOn\":%d,\"value\":%s}".formatted(copy.get().version(), value))
+                        "{\"basedOn\":%d,\"value\":%s}".formatted(readModel.get().version(), value))
                 .expect(200);
     }
 

@@ -26,12 +26,12 @@ import tools.jackson.databind.json.JsonMapper;
 class PaymentSessionIT {
 
     @AutoClose private final Shop shop;
-    private final SettingsReadModel copy;
+    private final SettingsReadModel readModel;
     private final JdbcClient jdbc;
     private final int port;
 
-    PaymentSessionIT(SettingsReadModel copy, JdbcClient jdbc, @LocalServerPort int port) {
-        this.copy = copy;
+    PaymentSessionIT(SettingsReadModel readModel, JdbcClient jdbc, @LocalServerPort int port) {
+        this.readModel = readModel;
         this.jdbc = jdbc;
         this.port = port;
         this.shop = new Shop(port);
@@ -178,10 +178,10 @@ class PaymentSessionIT {
     }
 
     private void publish(LegalTexts texts) {
-        copy.store(
+        readModel.store(
                 JsonMapper.shared()
                         .writeValueAsString(
-                                Map.of("version", copy.get().version() + 1, "texts", texts)));
-        copy.refresh();
+                                Map.of("version", readModel.get().version() + 1, "texts", texts)));
+        readModel.refresh();
     }
 }

@@ -22,7 +22,7 @@ import tools.jackson.databind.node.ObjectNode;
 class TrialIT {
 
     @Autowired private TrialSwitch trial;
-    @Autowired private SettingsReadModel copy;
+    @Autowired private SettingsReadModel readModel;
     @Autowired private JdbcClient jdbc;
     @AutoClose private final Shop shop;
 
@@ -38,7 +38,7 @@ class TrialIT {
                 .put(
                         "/api/settings/pickup",
                         "{\"basedOn\":%d,\"value\":%s}"
-                                .formatted(copy.get().version(), pickup.put("offered", false)))
+                                .formatted(readModel.get().version(), pickup.put("offered", false)))
                 .expect(200);
     }
 
@@ -47,8 +47,8 @@ class TrialIT {
     void forget_all_changes() {
         trial.turn(false);
         jdbc.sql("delete from settings_change").update();
-        copy.store("{\"version\":%d}".formatted(copy.get().version() + 1));
-        copy.refresh();
+        readModel.store("{\"version\":%d}".formatted(readModel.get().version() + 1));
+        readModel.refresh();
     }
 
     @Test

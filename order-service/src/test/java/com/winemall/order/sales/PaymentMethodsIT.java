@@ -46,7 +46,7 @@ class PaymentMethodsIT {
     private static final String TRANSFER_FOR_CLUB =
             "{\"way\":\"TRANSFER\",\"groupIds\":[\"%s\"]}".formatted(new UUID(0, 1));
 
-    @Autowired private SettingsReadModel copy;
+    @Autowired private SettingsReadModel readModel;
     @Autowired private JdbcClient jdbc;
     @Autowired private RememberingProvider provider;
     @AutoClose private final Shop shop;
@@ -60,8 +60,8 @@ class PaymentMethodsIT {
     void forget_all_changes() {
         provider.setUp(true);
         jdbc.sql("delete from settings_change").update();
-        copy.store("{\"version\":%d}".formatted(copy.get().version() + 1));
-        copy.refresh();
+        readModel.store("{\"version\":%d}".formatted(readModel.get().version() + 1));
+        readModel.refresh();
     }
 
     @Test
@@ -253,7 +253,7 @@ class PaymentMethodsIT {
                 {"basedOn":%d,"value":{"offered":[%s],"atPickupWithin":"P3D","transferWithin":"P2D",
                  "account":{"bank":"Vine Bank","number":"110-1","holder":"Cellar"}}}
                 """
-                        .formatted(copy.get().version(), String.join(",", methods)));
+                        .formatted(readModel.get().version(), String.join(",", methods)));
     }
 
     private String gaps() {
@@ -316,7 +316,7 @@ class PaymentMethodsIT {
     /// Returns these columns of the order's rows in a sheet of today's statement.
     private List<String> statementOf(OrderId order, String sheet, int... columns)
             throws IOException {
-        var today = LocalDate.ofInstant(TestClock.now(), copy.get().zone());
+        var today = LocalDate.ofInstant(TestClock.now(), readModel.get().zone());
         var file =
                 shop.admin
                         .with("Accept", XlsxWriter.TYPE)

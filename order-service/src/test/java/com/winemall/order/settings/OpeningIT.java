@@ -24,12 +24,12 @@ class OpeningIT {
     private static final String OPEN = "{\"open\":true}";
 
     @AutoClose private final Shop shop;
-    private final SettingsReadModel copy;
+    private final SettingsReadModel readModel;
     private final JdbcClient jdbc;
 
-    OpeningIT(@LocalServerPort int port, SettingsReadModel copy, JdbcClient jdbc) {
+    OpeningIT(@LocalServerPort int port, SettingsReadModel readModel, JdbcClient jdbc) {
         this.shop = new Shop(port);
-        this.copy = copy;
+        this.readModel = readModel;
         this.jdbc = jdbc;
     }
 
@@ -95,13 +95,13 @@ class OpeningIT {
 
     private void replaceSettings(String document) {
         jdbc.sql("delete from settings_change").update();
-        copy.store(document.formatted(copy.get().version() + 1));
-        copy.refresh();
+        readModel.store(document.formatted(readModel.get().version() + 1));
+        readModel.refresh();
     }
 
     private Answer save(String section, String value) {
         return shop.admin.put(
                 "/api/settings/" + section,
-                "{\"basedOn\":%d,\"value\":%s}".formatted(copy.get().version(), value));
+                "{\"basedOn\":%d,\"value\":%s}".formatted(readModel.get().version(), value));
     }
 }

@@ -62,14 +62,17 @@ class SettingsIT {
     @AutoClose private final Shop shop;
 
     private final DataLossGate gate;
-    private final SettingsReadModel copy;
+    private final SettingsReadModel readModel;
     private final JdbcClient jdbc;
 
     SettingsIT(
-            DataLossGate gate, @LocalServerPort int port, SettingsReadModel copy, JdbcClient jdbc) {
+            DataLossGate gate,
+            @LocalServerPort int port,
+            SettingsReadModel readModel,
+            JdbcClient jdbc) {
         this.gate = gate;
         this.shop = new Shop(port);
-        this.copy = copy;
+        this.readModel = readModel;
         this.jdbc = jdbc;
     }
 
@@ -77,8 +80,8 @@ class SettingsIT {
     @AfterEach
     void forget_all_changes() {
         jdbc.sql("delete from settings_change").update();
-        copy.store("{\"version\":%d}".formatted(copy.get().version() + 1));
-        copy.refresh();
+        readModel.store("{\"version\":%d}".formatted(readModel.get().version() + 1));
+        readModel.refresh();
     }
 
     @Test
@@ -91,7 +94,7 @@ class SettingsIT {
 
             assertThat(shop.visitor.get("/api/fulfilment").number("deliveryCost")).isEqualTo(4_500);
             var published = topic.await(it -> it.version() == version);
-            assertThat(copy.read(published.document())).isEqualTo(copy.get());
+            assertThat(readModel.read(published.document())).isEqualTo(readModel.get());
             assertThat(shop.visitor.asService().get("/shop-settings?after=0").content())
                     .isEqualTo(published.document());
         }
@@ -142,7 +145,7 @@ class SettingsIT {
 
         save("look", introducedBy(intro.with(latin, "Salve"))).expect(200);
 
-        assertThat(copy.get().look().intro()).isEqualTo(intro);
+        assertThat(readModel.get().look().intro()).isEqualTo(intro);
         save("look", introducedBy(intro.with(latin, "a".repeat(401)))).expect(400);
     }
 
@@ -150,13 +153,13 @@ class SettingsIT {
     void the_merchant_chooses_the_languages_and_the_first_is_the_main_one() {
         save("languages", "{\"offered\":[\"fr\",\"en\",\"fr\"]}").expect(200);
 
-        assertThat(copy.get().offeredLanguages())
+        assertThat(readModel.get().offeredLanguages())
                 .containsExactly(Language.of("fr"), Language.ENGLISH);
     }
 
     @Test
     void of_editors_who_save_one_section_only_the_first_succeeds() {
-        long seen = copy.get().version();
+        long seen = readModel.get().version();
 
         var answers = atOnce(4, i -> save("delivery", seen, costing(4_000 + i)));
 
@@ -164,7 +167,7 @@ class SettingsIT {
                 .extracting(Answer::status)
                 .containsExactlyInAnyOrder(200, 409, 409, 409);
         save("delivery", seen, costing(5_000)).assertProblem(409, "SETTINGS_CHANGED");
-        save("delivery", seen, costing(copy.get().delivery().cost())).expect(200);
+        save("delivery", seen, costing(readModel.get().delivery().cost())).expect(200);
         save("vat", seen, "{\"percent\":5.5}").expect(200);
         assertThat(
                         jdbc.sql("select version from settings_change order by version")
@@ -172,13 +175,13 @@ class SettingsIT {
                                 .list())
                 .hasSize(2)
                 .allMatch(it -> it > seen)
-                .endsWith(copy.get().version());
+                .endsWith(readModel.get().version());
     }
 
     @Test
-    void after_a_rewind_the_stored_settings_replace_a_lost_change_under_a_higher_version() {
+    void after_a_data_loss_the_stored_settings_replace_a_lost_change_under_a_higher_version() {
         long kept = save("delivery", costing(4_100)).number("/settings/version");
-        var document = copy.stored().orElseThrow();
+        var document = readModel.stored().orElseThrow();
         long lost = save("delivery", costing(4_200)).number("/settings/version");
         jdbc.sql("update shop_settings set version = ?, document = ?")
                 .params(kept, document)
@@ -189,8 +192,8 @@ class SettingsIT {
             jdbc.sql("select record_rewind()").query().singleRow();
 
             var renewed = topic.await(it -> it.version() > lost);
-            assertThat(copy.read(renewed.document()).delivery().cost()).isEqualTo(4_100);
-            awaitAsTimePasses().until(() -> copy.get().delivery().cost() == 4_100);
+            assertThat(readModel.read(renewed.document()).delivery().cost()).isEqualTo(4_100);
+            awaitAsTimePasses().until(() -> readModel.get().delivery().cost() == 4_100);
             assertThat(save("delivery", costing(4_300)).number("/settings/version"))
                     .isGreaterThan(renewed.version());
         } finally {
@@ -295,7 +298,7 @@ class SettingsIT {
 
     @Test
     void a_preview_says_how_zones_are_understood_and_saves_nothing() {
-        var before = copy.get();
+        var before = readModel.get();
         var drafts =
                 """
                 {"place":{"country":"GB","postalCode":"po3 5aa"},"zones":[
@@ -320,7 +323,7 @@ class SettingsIT {
                                          {"conflictsWith":0,"postalCodes":[
                                           {"typed":"PO41..PO42","range":{"first":"PO41","last":"PO42"},"level":"DISTRICT"}]}]}
                                         """));
-        assertThat(copy.get()).isEqualTo(before);
+        assertThat(readModel.get()).isEqualTo(before);
     }
 
     @Test
@@ -419,7 +422,7 @@ class SettingsIT {
 
         shop.pay(order);
 
-        assertThat(copy.get().law().withdrawalDays()).isEqualTo(30);
+        assertThat(readModel.get().law().withdrawalDays()).isEqualTo(30);
         assertThat(shop.saga.await(order, OrderEvent.OrderPaid.class).purchase().withdrawalDays())
                 .isEqualTo(7);
     }
@@ -519,8 +522,9 @@ class SettingsIT {
 
         save("look", "{\"name\":\"Cave\",\"logo\":\"%s\",\"accent\":\"#7B1E3A\"}".formatted(name))
                 .expect(200);
-        assertThat(copy.get().look().logoPath()).matches("/api/shop/pictures/[0-9a-f]{32}\\.png");
-        assertThat(copy.get().look().accent()).isEqualTo("#7b1e3a");
+        assertThat(readModel.get().look().logoPath())
+                .matches("/api/shop/pictures/[0-9a-f]{32}\\.png");
+        assertThat(readModel.get().look().accent()).isEqualTo("#7b1e3a");
         assertThat(shop.visitor.asService().get("/shop-pictures/" + name).text("type"))
                 .isEqualTo("image/png");
     }
@@ -546,11 +550,11 @@ class SettingsIT {
                     """)
     void an_unusable_value_is_named_and_changes_nothing(
             String section, String value, String field) {
-        var before = copy.get();
+        var before = readModel.get();
 
         assertThat(save(section, value).expect(400).invalidField()).isEqualTo("value." + field);
-        copy.refresh();
-        assertThat(copy.get()).isEqualTo(before);
+        readModel.refresh();
+        assertThat(readModel.get()).isEqualTo(before);
     }
 
     @Test
@@ -562,12 +566,12 @@ class SettingsIT {
                 {"basedOn":%d,"value":{"offered":[{"way":"PROVIDER"}],"atPickupWithin":"P2D",
                  "transferWithin":"%s","account":{"bank":"Bank","number":"123","holder":"Cave"}}}
                 """;
-        var before = copy.get();
+        var before = readModel.get();
 
         var refusal = old.put(path, edit.formatted(before.version(), "P2D")).expect(401);
 
         assertThat(refusal.text("code")).isEqualTo("INSUFFICIENT_USER_AUTHENTICATION");
-        assertThat(copy.get()).isEqualTo(before);
+        assertThat(readModel.get()).isEqualTo(before);
         try (var topic = TestTopic.open(Topics.ORDER_SETTINGS)) {
             long first =
                     shop.admin
@@ -591,7 +595,7 @@ class SettingsIT {
     }
 
     private Answer save(String section, String value) {
-        return save(section, copy.get().version(), value);
+        return save(section, readModel.get().version(), value);
     }
 
     private Answer save(String section, long basedOn, String value) {

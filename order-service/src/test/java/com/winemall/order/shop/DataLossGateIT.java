@@ -73,7 +73,7 @@ class DataLossGateIT {
     }
 
     @Test
-    void after_a_rewind_nothing_is_sold_until_an_administrator_resolves_it() {
+    void after_a_data_loss_nothing_is_sold_until_an_administrator_resolves_it() {
         var unpaid = "/api/orders/" + shop.accepted();
         var event = "/api/events/" + UUID.randomUUID();
         var one = "{\"quantity\":1}";
@@ -109,7 +109,7 @@ class DataLossGateIT {
     }
 
     @Test
-    void a_rewind_that_another_service_publishes_stops_what_relies_on_its_database()
+    void a_data_loss_that_another_service_publishes_stops_what_relies_on_its_database()
             throws Exception {
         var withCoupon = ",\"couponCode\":\"SPRING\"";
         try {
@@ -180,7 +180,7 @@ class DataLossGateIT {
 
         try {
             provider.down(true);
-            // The later, short rewind must not hide the earlier one.
+            // The later, short data loss must not hide the earlier one.
             jdbc.sql(
                             """
                             insert into database_rewind (lost_after, noticed_at, resolved_at, resolved_by, reason)
@@ -213,7 +213,7 @@ class DataLossGateIT {
     }
 
     @Test
-    void a_rewind_of_another_database_stops_parcels_even_if_it_is_resolved() throws Exception {
+    void a_data_loss_of_another_database_stops_parcels_even_if_it_is_resolved() throws Exception {
         var order = shop.paid();
 
         publish(
@@ -230,7 +230,7 @@ class DataLossGateIT {
     }
 
     @Test
-    void a_new_instance_knows_the_rewinds_of_other_services_before_its_first_request(
+    void a_new_instance_knows_the_data_losses_of_other_services_before_its_first_request(
             @Autowired DataLosses own, @Autowired PublishedHeartbeats published) throws Exception {
         var starting = new DataLossGate(own, published);
         publish("product-service", true);
@@ -241,7 +241,7 @@ class DataLossGateIT {
             assertThat(starting.mayHaveUnnoticedLoss()).isFalse();
             assertThat(starting.getPhase())
                     .isLessThan(WebServerApplicationContext.START_STOP_LIFECYCLE_PHASE);
-            // The running gate has to see the rewind begin, or it might see it only in the next
+            // The running gate has to see the data loss begin, or it might see it only in the next
             // test.
             awaitAsTimePasses().until(gate::isSellingStopped);
         } finally {
@@ -296,9 +296,9 @@ class DataLossGateIT {
         publish(service, hasOpenLoss, null);
     }
 
-    private static void publish(String service, boolean hasOpenLoss, @Nullable Instant lastRewindAt)
+    private static void publish(String service, boolean hasOpenLoss, @Nullable Instant lastLossAt)
             throws Exception {
-        var mark =
+        var heartbeat =
                 """
                 {"database":"%1$s","rewound":%2$s,"lastRewindAt":%3$s,
                  "mark":{"instance":"%1$s","writer":"TIMER","number":1,"at":"2026-03-05T04:00:00Z"}}
@@ -306,13 +306,13 @@ class DataLossGateIT {
                         .formatted(
                                 UUID.randomUUID(),
                                 hasOpenLoss,
-                                JsonMapper.shared().writeValueAsString(lastRewindAt));
+                                JsonMapper.shared().writeValueAsString(lastLossAt));
         try (var admin = Admin.create(Map.of("bootstrap.servers", Backends.get().kafkaServers()))) {
             admin.alterConsumerGroupOffsets(
                             service + ".database",
                             Map.of(
                                     new TopicPartition(Topics.ORDER_SETTINGS.name(), 0),
-                                    new OffsetAndMetadata(0, mark)))
+                                    new OffsetAndMetadata(0, heartbeat)))
                     .all()
                     .get();
         }

@@ -134,7 +134,7 @@ class StockFacts {
                         orders.replace(
                                 new OpenOrders.Progress(
                                         new OrderId(gap.id()),
-                                        gap.originalVersion(),
+                                        gap.sourceVersion(),
                                         gap.missing().contains("SENT"),
                                         null)));
     }

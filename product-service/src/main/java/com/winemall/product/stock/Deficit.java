@@ -17,7 +17,7 @@ public record Deficit(int units, List<OrderId> orders, long version) {
     }
 
     /// This version is reported, and order-service ignores lower ones. It follows the clock, so
-    /// that it still grows after the stock's database has gone back in time.
+    /// that it still grows after the stock's database has lost data.
     Deficit of(List<OrderId> others, Instant now) {
         return new Deficit(units, others, Math.max(version + 1, now.toEpochMilli()));
     }

@@ -406,7 +406,7 @@ class ConsoleIT extends ConsoleTest {
     }
 
     @Test
-    void a_rewind_and_a_differing_clock_are_shown_until_the_rewind_is_resolved() {
+    void a_data_loss_and_a_differing_clock_are_shown_until_the_data_loss_is_resolved() {
         var id = "018f0000-0000-7000-8000-0000000000bb";
         var loss =
                 Map.of(
@@ -438,7 +438,7 @@ class ConsoleIT extends ConsoleTest {
                                 List.of()));
         openAsAdministrator("/console/system");
 
-        assertThat(page.locator("h1")).containsText("1 database went back in time");
+        assertThat(page.locator("h1")).containsText("1 database has lost data");
         assertThat(page.getByText("Orders, entries and payments are stopped.")).isVisible();
         assertThat(page.getByText("The clock of Redis is 3 minutes behind")).isVisible();
 
@@ -447,7 +447,7 @@ class ConsoleIT extends ConsoleTest {
         dialog.locator("[name=reason]").fill("The audit holds");
         dialog.locator("button.danger").click();
 
-        assertThat(page.locator("h1")).not().containsText("went back in time");
+        assertThat(page.locator("h1")).not().containsText("lost data");
         assertThat(sentChanges()).containsExactly(resolution + " {\"reason\":\"The audit holds\"}");
     }
 

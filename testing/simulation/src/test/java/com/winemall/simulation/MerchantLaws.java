@@ -164,7 +164,7 @@ final class MerchantLaws {
         require(
                 !shop.orders.isShippingStopped,
                 DOUBT,
-                "%s has left the shop between a rewind and its audit.",
+                "%s has left the shop between a data loss and its audit.",
                 notes);
         require(notes.refundedWhenNamed == null, DOUBT, "%s has left the shop.", notes);
         require(

@@ -80,7 +80,7 @@ final class SimulatedOrders implements SimulatedService {
     /// Replace the `dueAt` of payments and refunds, by their ids, until these change.
     private final Map<Object, Instant> leases = new HashMap<>();
 
-    /// As `ShippingStop`: true from a rewind until the first audit after it.
+    /// As `ShippingStop`: true from a data loss until the first audit after it.
     boolean isShippingStopped;
 
     private OrderSettings settings;

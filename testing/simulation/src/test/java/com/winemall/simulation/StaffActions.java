@@ -318,7 +318,7 @@ final class StaffActions {
     /// The cellar goes on with its work until the audit has run, which may name the order.
     private static void loss(Turn turn) {
         turn.shop().orders.isShippingStopped = true;
-        turn.tell("A database goes back in time.");
+        turn.tell("A database loses data.");
         pack(turn);
         ship(turn);
         makeReady(turn);
@@ -327,7 +327,7 @@ final class StaffActions {
             putInDoubt(turn);
         }
         turn.shop().orders.isShippingStopped = false;
-        turn.tell("The first audit after the rewind ends.");
+        turn.tell("The first audit after the data loss ends.");
     }
 
     private static void putInDoubt(Turn turn) {

@@ -39,17 +39,17 @@ final class Operator {
         this.mall = mall;
     }
 
-    /// Waits until the databases of exactly these services are known to have gone back.
+    /// Waits until the databases of exactly these services are known to have lost data.
     void awaitDataLosses(String... services) {
         eventually()
                 .untilAsserted(() ->
-                        assertThat(rewound())
+                        assertThat(withDataLoss())
                                 .extracting(it -> it.get("service").asString())
                                 .containsExactlyInAnyOrder(services));
     }
 
     void resolveDataLosses() {
-        for (var database : rewound()) {
+        for (var database : withDataLoss()) {
             var path =
                     "/api/databases/%s/rewinds/%s/resolution"
                             .formatted(
@@ -59,7 +59,7 @@ final class Operator {
         }
     }
 
-    private List<JsonNode> rewound() {
+    private List<JsonNode> withDataLoss() {
         return get("/api/databases")
                 .get("databases")
                 .valueStream()
@@ -102,8 +102,8 @@ final class Operator {
         return names;
     }
 
-    /// Resolves the rewinds and acknowledges the findings that a failed test has left, so that the
-    /// next test does not fail because of them.
+    /// Resolves the data losses and acknowledges the findings that a failed test has left, so that
+    /// the next test does not fail because of them.
     void cleanUp() {
         eventually()
                 .pollDelay(Duration.ZERO)

@@ -77,7 +77,7 @@ class MemberController {
     private final UpdateProfileHandler updateProfile;
     private final ConfirmEmailHandler confirmEmail;
     private final AdvertisingConsents consents;
-    private final DeleteAccountHandler leave;
+    private final DeleteAccountHandler deleteAccount;
     private final PasswordVerifier verifier;
     private final Passwords passwords;
     private final Sessions sessions;
@@ -92,7 +92,7 @@ class MemberController {
             UpdateProfileHandler updateProfile,
             ConfirmEmailHandler confirmEmail,
             AdvertisingConsents consents,
-            DeleteAccountHandler leave,
+            DeleteAccountHandler deleteAccount,
             PasswordVerifier verifier,
             Passwords passwords,
             Sessions sessions,
@@ -105,7 +105,7 @@ class MemberController {
         this.updateProfile = updateProfile;
         this.confirmEmail = confirmEmail;
         this.consents = consents;
-        this.leave = leave;
+        this.deleteAccount = deleteAccount;
         this.verifier = verifier;
         this.passwords = passwords;
         this.sessions = sessions;
@@ -224,7 +224,7 @@ class MemberController {
     @DeleteMapping("/me")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void leave(Caller caller, @Valid @RequestBody Leave body, HttpServletRequest request) {
-        leave.handle(verifier.verify(caller, body.password(), request));
+        deleteAccount.handle(verifier.verify(caller, body.password(), request));
     }
 
     record EndLogin(@Nullable @PasswordLength(min = 1) Secret password) {}

@@ -26,9 +26,9 @@ class MemberAudit {
         return new AuditChanges("select id from member_change where changed_at >= :since");
     }
 
-    /// `PROFILE` has a hash of what notification-service copies, which `CustomerAudit` there
-    /// computes in the same way. The consent is the one that [Member#membership] publishes. The
-    /// mail to a VIP is expected only for 30 days, because it is deleted later.
+    /// `PROFILE` has a hash of what notification-service's read model keeps, which `CustomerAudit`
+    /// there computes in the same way. The consent is the one that [Member#membership] publishes.
+    /// The mail to a VIP is expected only for 30 days, because it is deleted later.
     @Bean
     AuditFacts memberProfiles() {
         return new AuditFacts(
@@ -98,7 +98,7 @@ class MemberAudit {
                 gap ->
                         handler.handle(
                                 new CustomerId(gap.id()),
-                                Math.max(gap.originalVersion(), gap.copyVersion()),
+                                Math.max(gap.sourceVersion(), gap.readModelVersion()),
                                 gap.missing().contains("BECAME_VIP")));
     }
 

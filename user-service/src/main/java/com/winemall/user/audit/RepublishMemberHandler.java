@@ -39,7 +39,7 @@ class RepublishMemberHandler {
     /// Publishes the member as it is now, or that it has left if there is no such member.
     ///
     /// @param knownVersion the newest version that another service has. It can be newer than the
-    ///   member's if this service's database has gone back in time
+    ///   member's if this service's database has lost data
     /// @param withGrade whether the event about becoming a VIP is published, too
     void handle(CustomerId id, long knownVersion, boolean withGrade) {
         changes.raiseVersionAbove(id, knownVersion);

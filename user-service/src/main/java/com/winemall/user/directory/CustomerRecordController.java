@@ -56,7 +56,7 @@ class CustomerRecordController {
     private final CustomerGroups groups;
     private final AdvertisingConsents consents;
     private final ClaimAccountHandler claimAccount;
-    private final DeleteAccountHandler leave;
+    private final DeleteAccountHandler deleteAccount;
     private final Sessions sessions;
     private final Revocations revocations;
     private final Clock clock;
@@ -67,7 +67,7 @@ class CustomerRecordController {
             CustomerGroups groups,
             AdvertisingConsents consents,
             ClaimAccountHandler claimAccount,
-            DeleteAccountHandler leave,
+            DeleteAccountHandler deleteAccount,
             Sessions sessions,
             Revocations revocations,
             Clock clock) {
@@ -76,7 +76,7 @@ class CustomerRecordController {
         this.groups = groups;
         this.consents = consents;
         this.claimAccount = claimAccount;
-        this.leave = leave;
+        this.deleteAccount = deleteAccount;
         this.sessions = sessions;
         this.revocations = revocations;
         this.clock = clock;
@@ -161,7 +161,7 @@ class CustomerRecordController {
     @DeleteMapping("/{id}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void deleteUnclaimed(@PathVariable UUID id) {
-        leave.delete(unclaimed(id));
+        deleteAccount.delete(unclaimed(id));
     }
 
     private CustomerRecord recordOf(Member member) {

@@ -35,7 +35,7 @@ public class ConfirmEmailHandler {
     private static final Logger log = LoggerFactory.getLogger(ConfirmEmailHandler.class);
 
     private final Members members;
-    private final EmailLocks claims;
+    private final EmailLocks emailLocks;
     private final PasswordVerifier verifier;
     private final EmailTokens tokens;
     private final MailboxQuota quota;
@@ -45,7 +45,7 @@ public class ConfirmEmailHandler {
 
     ConfirmEmailHandler(
             Members members,
-            EmailLocks claims,
+            EmailLocks emailLocks,
             PasswordVerifier verifier,
             EmailTokens tokens,
             MailboxQuota quota,
@@ -53,7 +53,7 @@ public class ConfirmEmailHandler {
             MemberEvents events,
             Clock clock) {
         this.members = members;
-        this.claims = claims;
+        this.emailLocks = emailLocks;
         this.verifier = verifier;
         this.tokens = tokens;
         this.quota = quota;
@@ -149,7 +149,7 @@ public class ConfirmEmailHandler {
 
     /// @param member locked, or new
     public void confirm(Member member, EmailAddress email) {
-        claims.claimForConfirmation(member, email);
+        emailLocks.claimForConfirmation(member, email);
         boolean changed = !member.email().equals(email.value());
         if (!member.emailConfirmed() && mailboxes.include(email)) {
             // The time is rounded up, because access tokens carry it in whole seconds.

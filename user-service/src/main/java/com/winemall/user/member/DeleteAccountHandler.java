@@ -58,7 +58,7 @@ public class DeleteAccountHandler {
         delete(verifier.lock(verified));
     }
 
-    /// Deletes an account that its owner had deleted before the database went back in time.
+    /// Deletes an account again whose deletion the database has lost.
     ///
     /// @throws ProblemException `LAST_ADMINISTRATOR`
     public void deleteAgain(CustomerId id) {

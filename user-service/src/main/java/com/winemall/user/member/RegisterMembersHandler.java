@@ -15,15 +15,19 @@ import org.springframework.transaction.annotation.Transactional;
 public class RegisterMembersHandler {
 
     private final Members members;
-    private final EmailLocks claims;
+    private final EmailLocks emailLocks;
     private final MemberEvents events;
     private final IdGenerator ids;
     private final Clock clock;
 
     RegisterMembersHandler(
-            Members members, EmailLocks claims, MemberEvents events, IdGenerator ids, Clock clock) {
+            Members members,
+            EmailLocks emailLocks,
+            MemberEvents events,
+            IdGenerator ids,
+            Clock clock) {
         this.members = members;
-        this.claims = claims;
+        this.emailLocks = emailLocks;
         this.events = events;
         this.ids = ids;
         this.clock = clock;
@@ -50,7 +54,7 @@ public class RegisterMembersHandler {
 
     /// @throws EmailTaken if one of the addresses belongs to a member; then none is added
     public List<Member> add(List<Member> added) {
-        claims.claimForSignUp(added);
+        emailLocks.claimForSignUp(added);
         EmailTaken.ifRefused(() -> members.saveAllAndFlush(added));
         events.publish(
                 added.stream()

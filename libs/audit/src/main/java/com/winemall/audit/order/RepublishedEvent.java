@@ -8,9 +8,9 @@ import java.time.Instant;
 import java.util.Objects;
 import tools.jackson.databind.json.JsonMapper;
 
-/// An event that order-service has made again from the present state of its order, because the
-/// first one was lost. It does not go through Kafka, where it would also reach the consumers that
-/// have had the first one.
+/// An event that order-service republishes from the present state of its order, because the first
+/// one was lost. It does not go through Kafka, where it would also reach the consumers that have
+/// had the first one.
 ///
 /// @param item how the audit names the event's mail, such as `ORDER_PAID`
 /// @param at when it happened

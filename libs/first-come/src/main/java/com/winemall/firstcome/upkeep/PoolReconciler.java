@@ -151,7 +151,7 @@ public class PoolReconciler {
         if (inRedis.state().equals("REBUILDING") && inRedis.sameRun()) {
             return inRedis.rebuilding().compareTo(REBUILD_TIMEOUT) > 0;
         }
-        // Only a database that went back in time lacks an item.
+        // Only a database that has lost data lacks an item.
         return !inRedis.exists()
                 || !inRedis.sameRun()
                 || inRedis.epoch() != pool.epoch()
@@ -159,7 +159,7 @@ public class PoolReconciler {
     }
 
     /// @param isForced whether to rebuild a pool that Redis has not lost, because PostgreSQL has
-    ///   gone back in time
+    ///   lost data
     public void rebuild(UUID poolId, boolean isForced) {
         Optional<PoolRow> rebuilt =
                 Objects.requireNonNull(transaction.execute(_ -> rebuildLocked(poolId, isForced)));
@@ -183,7 +183,7 @@ public class PoolReconciler {
         // not be given out again, so the rebuilt pool continues after those that Redis has given.
         boolean skipsGiven = lostAdmissions.recover(locked) || isForced;
         var given = skipsGiven ? scripts.given(poolId) : new LastGiven(0, 0);
-        // A database that went back in time lacks lots that it has confirmed.
+        // After a data loss, the database lacks lots that it has confirmed.
         lots.addMissing(scripts.undrawnLots(poolId));
         pools.setEpoch(poolId, locked.epoch() + 1);
         pools.countUnsynced(poolId);

@@ -17,10 +17,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 
-/// Calls an outside system once for each row that is due. A row is leased in a transaction, which
-/// makes it due again when the lease ends; the call is made after the commit, on a virtual thread
-/// and outside any transaction, and stores its own result. A call whose instance crashed is thus
-/// made again: the outside system has to recognise it, by an idempotency key for example.
+/// A polling job that calls an outside system once for each row that is due. A row is leased in a
+/// transaction, which makes it due again when the lease ends; the call is made after the commit, on
+/// a virtual thread and outside any transaction, and stores its own result. A call whose instance
+/// crashed is thus made again: the outside system has to recognise it, by an idempotency key for
+/// example.
 ///
 /// @param <T> a leased row
 public abstract class LeasedJob<T> implements PollingJob, SmartLifecycle {

@@ -13,27 +13,27 @@ import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 import org.springframework.transaction.support.TransactionOperations;
 
-/// Runs all [PollingJob] of a service.
+/// Runs all [PollingJob]s of a service.
 final class PollingJobScheduler implements SchedulingConfigurer {
 
     private static final Logger log = LoggerFactory.getLogger(PollingJobScheduler.class);
 
-    /// A timer is idle when this many runs in a row have found no due rows.
+    /// A job is idle when this many runs in a row have found no due rows.
     private static final int EMPTY_RUNS_UNTIL_IDLE = 120;
 
     private static final Duration IDLE_INTERVAL = Duration.ofSeconds(1);
 
-    private final ObjectProvider<PollingJob> timers;
+    private final ObjectProvider<PollingJob> jobs;
     private final TransactionOperations transaction;
     private final MeterRegistry meters;
     private final Clock clock;
 
     PollingJobScheduler(
-            ObjectProvider<PollingJob> timers,
+            ObjectProvider<PollingJob> jobs,
             TransactionOperations transaction,
             MeterRegistry meters,
             Clock clock) {
-        this.timers = timers;
+        this.jobs = jobs;
         this.transaction = transaction;
         this.meters = meters;
         this.clock = clock;
@@ -41,22 +41,22 @@ final class PollingJobScheduler implements SchedulingConfigurer {
 
     @Override
     public void configureTasks(ScheduledTaskRegistrar registrar) {
-        timers.forEach(rows -> registrar.addFixedDelayTask(task(rows), rows.interval()));
+        jobs.forEach(job -> registrar.addFixedDelayTask(task(job), job.interval()));
     }
 
-    /// Creates the task of a timer, and its metric `winemall.timer.delay`. The metric grows while
+    /// Creates the task of a job, and its metric `winemall.timer.delay`. The metric grows while
     /// runs fail, while a run hangs, and while rows become due faster than they are handled.
-    Runnable task(PollingJob rows) {
+    Runnable task(PollingJob job) {
         var finishedAt = new AtomicLong(clock.millis());
         TimeGauge.builder(
                         "winemall.timer.delay",
                         () -> clock.millis() - finishedAt.get(),
                         TimeUnit.MILLISECONDS)
                 .description("time since all rows that were due had been handled")
-                .tag("timer", rows.jobName())
+                .tag("timer", job.jobName())
                 .register(meters);
         var emptyRuns = new AtomicLong();
-        long runsPerIdleInterval = Math.max(1, IDLE_INTERVAL.dividedBy(rows.interval()));
+        long runsPerIdleInterval = Math.max(1, IDLE_INTERVAL.dividedBy(job.interval()));
         return () -> {
             long run = emptyRuns.incrementAndGet();
             boolean isIdle = run > EMPTY_RUNS_UNTIL_IDLE;
@@ -67,13 +67,13 @@ final class PollingJobScheduler implements SchedulingConfigurer {
                 return;
             }
             try {
-                if (handleAllDue(rows)) {
+                if (handleAllDue(job)) {
                     emptyRuns.set(0);
                 }
                 finishedAt.set(clock.millis());
             } catch (RuntimeException e) {
                 log.atError()
-                        .addKeyValue("timer", rows.jobName())
+                        .addKeyValue("timer", job.jobName())
                         .setCause(e)
                         .log("timer failed; retrying at its next interval");
             }
@@ -81,12 +81,12 @@ final class PollingJobScheduler implements SchedulingConfigurer {
     }
 
     /// @return whether any row was due
-    private boolean handleAllDue(PollingJob rows) {
-        int max = rows.batchMax();
+    private boolean handleAllDue(PollingJob job) {
+        int max = job.batchMax();
         boolean wasAnyDue = false;
         int handled;
         do {
-            handled = transaction.execute(_ -> rows.handleDue(max));
+            handled = transaction.execute(_ -> job.handleDue(max));
             wasAnyDue |= handled > 0;
         } while (handled >= max);
         return wasAnyDue;

@@ -14,7 +14,7 @@ public interface DatabaseApi {
     @GetExchange("/database")
     DatabaseState state();
 
-    /// Answers 404 if the service has no such rewind.
+    /// Answers 404 if the service has no such data loss.
     @PostExchange("/database/rewinds/{id}/resolution")
     DatabaseState resolve(@PathVariable UUID id, @Valid @RequestBody DataLossResolution body);
 }

@@ -30,7 +30,7 @@ class DatabaseController implements DatabaseApi {
     @Override
     public DatabaseState resolve(UUID id, DataLossResolution body) {
         if (!dataLosses.resolve(id, Caller.current().nameAndId(), body.reason())) {
-            throw new ProblemException(CommonProblem.NOT_FOUND, "There is no rewind " + id);
+            throw new ProblemException(CommonProblem.NOT_FOUND, "There is no data loss " + id);
         }
         return state();
     }

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /// What is wrong with the database servers of one service.
 ///
-/// @param rewind the one that is open, if there is one
+/// @param rewind the data loss that is open, if there is one
 /// @param differingClocks the servers whose clocks are more than two seconds from that of the
 ///   instance that answers
 public record DatabaseState(

@@ -19,15 +19,15 @@ class SettingsListener implements RecordListener {
 
     private static final Logger log = LoggerFactory.getLogger(SettingsListener.class);
 
-    /// The owner writes its copy in the transaction of the change.
+    /// The owner writes its read model in the transaction of the change.
     private static final String OWNER = "order-service";
 
-    private final SettingsReadModel copy;
+    private final SettingsReadModel readModel;
     private final MessageCodec codec;
     private final boolean isOwner;
 
-    SettingsListener(SettingsReadModel copy, MessageCodec codec, Environment environment) {
-        this.copy = copy;
+    SettingsListener(SettingsReadModel readModel, MessageCodec codec, Environment environment) {
+        this.readModel = readModel;
         this.codec = codec;
         this.isOwner = OWNER.equals(environment.getProperty("spring.application.name"));
     }
@@ -52,7 +52,7 @@ class SettingsListener implements RecordListener {
     public void onMessage(List<ConsumerRecord<String, byte[]>> poll) {
         for (var raw : poll) {
             try {
-                copy.store(codec.decode(Topics.ORDER_SETTINGS, raw).message().document());
+                readModel.store(codec.decode(Topics.ORDER_SETTINGS, raw).message().document());
             } catch (MalformedMessage | JacksonException e) {
                 // The exception's message may quote the document, so only its type is logged.
                 log.atError()
@@ -62,6 +62,6 @@ class SettingsListener implements RecordListener {
                                 "published shop settings are unreadable; the last version stays in force");
             }
         }
-        copy.refresh();
+        readModel.refresh();
     }
 }

@@ -8,21 +8,22 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Hands the service's copy to gateways, which have neither a database nor Kafka. The path has no
-/// route from outside, and the document contains no secret.
+/// Hands the service's read model to gateways, which have neither a database nor Kafka. The path
+/// has no route from outside, and the document contains no secret.
 @RestController
 class SettingsReadModelController {
 
-    private final SettingsReadModel copy;
+    private final SettingsReadModel readModel;
 
-    SettingsReadModelController(SettingsReadModel copy) {
-        this.copy = copy;
+    SettingsReadModelController(SettingsReadModel readModel) {
+        this.readModel = readModel;
     }
 
     /// Answers 204 unless this instance knows a version after the given one.
     @GetMapping("/shop-settings")
     ResponseEntity<byte[]> newer(@RequestParam long after) {
-        return copy.documentAfter(after)
+        return readModel
+                .documentAfter(after)
                 .map(it ->
                         ResponseEntity.ok()
                                 .contentType(MediaType.APPLICATION_JSON)

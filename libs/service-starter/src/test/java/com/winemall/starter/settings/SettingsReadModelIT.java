@@ -13,7 +13,7 @@ import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 @ServiceTest
-record SettingsReadModelIT(SettingsReadModel copy, JdbcClient jdbc, Environment environment) {
+record SettingsReadModelIT(SettingsReadModel readModel, JdbcClient jdbc, Environment environment) {
 
     @Test
     void the_newest_published_version_is_in_force_and_survives_a_restart() {
@@ -21,13 +21,13 @@ record SettingsReadModelIT(SettingsReadModel copy, JdbcClient jdbc, Environment 
             topic.send(SettingsChanged.of(1, "no document"));
             topic.send(named(3, "Cave"));
         }
-        await().atMost(Duration.ofSeconds(20)).until(() -> copy.get().version() == 3);
-        copy.store(named(2, "Late").document());
+        await().atMost(Duration.ofSeconds(20)).until(() -> readModel.get().version() == 3);
+        readModel.store(named(2, "Late").document());
 
         var restarted = new SettingsReadModel(jdbc, environment);
         restarted.start();
 
-        assertThat(restarted.get()).isEqualTo(copy.get());
+        assertThat(restarted.get()).isEqualTo(readModel.get());
         assertThat(restarted.get().look().name()).isEqualTo("Cave");
         assertThat(restarted.documentAfter(2)).get().asString().contains("addedLater");
         assertThat(restarted.documentAfter(3)).isEmpty();

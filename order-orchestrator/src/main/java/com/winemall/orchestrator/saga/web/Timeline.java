@@ -100,13 +100,13 @@ final class Timeline {
         return timeline.entries;
     }
 
-    /// Moves each restated event to its time. The other entries keep their order, which is more
+    /// Moves each republished event to its time. The other entries keep their order, which is more
     /// reliable than the clocks of several instances.
     private static List<LogEntry> inOrderOfTime(List<LogEntry> log) {
         List<LogEntry> ordered = new ArrayList<>();
         for (var entry : log) {
             int place = ordered.size();
-            while (entry.wasRestated()
+            while (entry.wasRepublished()
                     && place > 0
                     && ordered.get(place - 1).at().isAfter(entry.at())) {
                 place--;

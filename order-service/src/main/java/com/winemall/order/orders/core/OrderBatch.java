@@ -308,7 +308,7 @@ public final class OrderBatch {
     /// @param boxes locks the orders in the boxes that these orders began
     /// @param replacements the orders that replace bottles of the given ones
     /// @param orders the given orders themselves, without a lock
-    /// @param shippingStop whether a rewind still waits for its audit
+    /// @param shippingStop whether a data loss still waits for its audit
     public record Sources(
             Source<Payment> payments,
             Source<PaymentExtension> extensions,

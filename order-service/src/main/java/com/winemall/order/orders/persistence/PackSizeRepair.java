@@ -12,7 +12,7 @@ class PackSizeRepair {
 
     /// The one missing item is `PACK_SIZE` and the number of bottles.
     @Bean
-    Resync correctPackSize(PackSizeCopies copies, TransactionOperations transaction) {
+    Resync correctPackSize(PackSizeReadModel readModel, TransactionOperations transaction) {
         return new Resync(
                 "pack-size",
                 gap -> {
@@ -21,8 +21,8 @@ class PackSizeRepair {
                                     gap.missing().iterator().next().replace("PACK_SIZE ", ""));
                     var event =
                             new PackSizeChanged(
-                                    new ProductId(gap.id()), gap.originalVersion(), bottles);
-                    transaction.executeWithoutResult(_ -> copies.replace(event));
+                                    new ProductId(gap.id()), gap.sourceVersion(), bottles);
+                    transaction.executeWithoutResult(_ -> readModel.replace(event));
                 });
     }
 }

@@ -13,8 +13,8 @@ import java.util.Optional;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
-/// Stores how far the period that a rewind has lost is compared with the provider's ledger. A
-/// further loss gives the rewind another `noticedAt`, so its comparison begins again.
+/// Stores how far the period of a data loss is compared with the provider's ledger. A further loss
+/// gives the open one another `noticedAt`, so its comparison begins again.
 @Repository
 class LostPeriods {
 
@@ -38,7 +38,8 @@ class LostPeriods {
         this.clock = clock;
     }
 
-    /// Returns the rewinds that reach further back than the audit looks, and are not compared yet.
+    /// Returns the data losses that reach further back than the audit looks, and are not compared
+    /// yet.
     List<DataLoss> uncompared() {
         var auditedFrom = clock.instant().minus(settings.auditWindow());
         return shippingStop.ownUnaudited().stream()

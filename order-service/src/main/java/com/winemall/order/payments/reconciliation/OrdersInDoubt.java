@@ -43,7 +43,7 @@ class OrdersInDoubt {
     }
 
     /// Applies the state of the audit. All other orders are released, and their refunds go on. The
-    /// holds begin in the same commit in which the stop after a rewind ends. Orders that do not
+    /// holds begin in the same commit in which the stop after a data loss ends. Orders that do not
     /// exist are ignored.
     public void replace(Doubts doubts) {
         shippingStop.recordAudit(doubts.audited());

@@ -59,7 +59,7 @@ class ProviderLedger implements Comparison {
     /// More recent changes may be visible on one side only.
     private static final Duration GRACE = RULE.grace();
 
-    /// A long rewind leaves more differences than the provider can be asked about in the audit's
+    /// A long data loss leaves more differences than the provider can be asked about in the audit's
     /// call.
     private static final Duration AUDIT_RECHECK_TIME = Duration.ofSeconds(15);
 

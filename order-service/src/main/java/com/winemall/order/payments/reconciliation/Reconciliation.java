@@ -71,8 +71,8 @@ public class Reconciliation {
                 .log("payments compared with the provider");
     }
 
-    /// Compares the period that a long rewind has lost, which takes more time than the audit's call
-    /// has. The next audit puts the orders that differ on hold, and none leaves before it (ADR 68).
+    /// Compares the period of a long data loss, which takes more time than the audit's call has.
+    /// The next audit puts the orders that differ on hold, and none leaves before it (ADR 68).
     @Scheduled(initialDelay = 5, fixedDelay = 5, timeUnit = TimeUnit.SECONDS)
     public void compareLostPeriods() {
         try {
@@ -93,7 +93,7 @@ public class Reconciliation {
             lostPeriods.advance(loss, reached);
         }
         log.atInfo()
-                .addKeyValue("rewindId", loss.id())
+                .addKeyValue("dataLossId", loss.id())
                 .log("lost period compared with the provider");
     }
 }

@@ -34,9 +34,9 @@ class StockCommandListener implements PollListener<ProductCommand> {
         return "stock";
     }
 
-    /// After a rewind the free units may have been sold already, so reservations get no answer.
-    /// Their sagas repeat them, and end as OVERDUE unless the rewind is resolved in time. All other
-    /// commands are handled, because cancellations and repairs need them.
+    /// After a data loss the free units may have been sold already, so reservations get no answer.
+    /// Their sagas repeat them, and end as OVERDUE unless the data loss is resolved in time. All
+    /// other commands are handled, because cancellations and repairs need them.
     @Override
     public List<Outgoing> onPoll(List<Received<ProductCommand>> poll) {
         return answer(

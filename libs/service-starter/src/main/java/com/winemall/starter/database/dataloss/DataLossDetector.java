@@ -64,7 +64,7 @@ class DataLossDetector extends Worker {
             unpublished.release();
         } catch (DataAccessException | TransactionException e) {
             if (!isWritingFailing) {
-                log.atWarn().setCause(e).log("database mark not written; will be retried");
+                log.atWarn().setCause(e).log("database heartbeat not written; will be retried");
             }
             isWritingFailing = true;
         }
@@ -104,7 +104,7 @@ class DataLossDetector extends Worker {
             if (!isPublishingFailing && !Thread.currentThread().isInterrupted()) {
                 log.atWarn()
                         .setCause(e)
-                        .log("database mark not published in Kafka; will be retried");
+                        .log("database heartbeat not published in Kafka; will be retried");
             }
             isPublishingFailing = true;
         }
@@ -115,8 +115,8 @@ class DataLossDetector extends Worker {
         stopWithin(Duration.ZERO);
     }
 
-    /// Starts before consumers, timers and the web server, so that none of them works on a rewound
-    /// database without knowing it.
+    /// Starts before consumers, timers and the web server, so that none of them works on a database
+    /// without knowing of its data loss.
     @Override
     public int getPhase() {
         return Integer.MIN_VALUE;

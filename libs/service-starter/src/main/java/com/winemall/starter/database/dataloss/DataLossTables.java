@@ -125,9 +125,9 @@ class DataLossTables {
                 instant(row, "noticed_at"));
     }
 
-    /// A rewind that is resolved already keeps its first resolution.
+    /// A data loss that is resolved already keeps its first resolution.
     ///
-    /// @return whether there is such a rewind
+    /// @return whether there is such a data loss
     boolean resolve(UUID id, String actor, String reason) {
         return jdbc.sql(
                                 """
@@ -144,7 +144,7 @@ class DataLossTables {
                 == 1;
     }
 
-    /// @param hasOpenLoss whether a rewind is open
-    /// @param lastLossAt when the last rewind was noticed, even if it is resolved
+    /// @param hasOpenLoss whether a data loss is open
+    /// @param lastLossAt when the last data loss was noticed, even if it is resolved
     record Written(Heartbeat heartbeat, boolean hasOpenLoss, @Nullable Instant lastLossAt) {}
 }

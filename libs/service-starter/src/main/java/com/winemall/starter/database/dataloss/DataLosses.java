@@ -53,14 +53,14 @@ public class DataLosses {
                 .register(meters);
     }
 
-    /// Returns the rewind that no operator has resolved yet. It makes no query, and its answer is
-    /// up to a second old.
+    /// Returns the data loss that no operator has resolved yet. It makes no query, and its answer
+    /// is up to a second old.
     public Optional<DataLoss> open() {
         return Optional.ofNullable(open);
     }
 
-    /// Returns when the last rewind was noticed, even if it is resolved. Each further loss changes
-    /// this time. It makes no query, and its answer is up to a second old.
+    /// Returns when the last data loss was noticed, even if it is resolved. Each further loss
+    /// changes this time. It makes no query, and its answer is up to a second old.
     public Optional<Instant> lastNoticedAt() {
         return Optional.ofNullable(lastNoticedAt);
     }
@@ -70,26 +70,26 @@ public class DataLosses {
         return tables.lastNoticedAt();
     }
 
-    /// Reads a value that changes with each rewind, and differs between databases. A position in
+    /// Reads a value that changes with each data loss, and differs between databases. A position in
     /// this database that a client keeps is valid only within its epoch.
     public String readEpoch() {
         var history = tables.identity() + "/" + tables.lastNoticedAt().orElse(Instant.EPOCH);
         return HexFormat.of().formatHex(Sha256.of(history), 0, Long.BYTES);
     }
 
-    /// Reads all rewinds from the database, including the resolved ones.
+    /// Reads all data losses from the database, including the resolved ones.
     public List<DataLoss> readNewestFirst() {
         return tables.newestFirst();
     }
 
-    /// Returns whether the database may have a loss that is not stored as a rewind yet. It is exact
-    /// in the first transaction after a failover, and takes no lock.
+    /// Returns whether the database may have lost data without a [DataLoss] being stored yet. It is
+    /// exact in the first transaction after a failover, and takes no lock.
     public boolean mayHaveUnnoticedLoss() {
         return !isStartChecked || !tables.has(lastCommitted());
     }
 
-    /// Returns whether a rewind is open, for a consumer that gives out what exists only once. Call
-    /// it first in the transaction of the poll; it costs one statement.
+    /// Returns whether a data loss is open, for a consumer that gives out what exists only once.
+    /// Call it first in the transaction of the poll; it costs one statement.
     ///
     /// Unlike [#open], it is exact in the first transaction after a failover. It also heartbeats
     /// this transaction, so that its loss is noticed even if nothing else was lost.
@@ -99,12 +99,12 @@ public class DataLosses {
     public boolean checkInTransaction() {
         if (!isStartChecked) {
             throw new TransientDataAccessResourceException(
-                    "the database has not been compared with its mark in Kafka yet");
+                    "the database has not been compared with its heartbeat in Kafka yet");
         }
         return beat(Writer.CONSUMER, lastCommitted).hasOpenLoss();
     }
 
-    /// Commits the next heartbeat, and reads the open rewind.
+    /// Commits the next heartbeat, and reads the open data loss.
     void check() {
         check(lastCommitted);
     }
@@ -129,10 +129,10 @@ public class DataLosses {
                                 : Optional.<DataLoss>empty());
         if (found.isPresent() && open == null) {
             log.atError()
-                    .addKeyValue("rewindId", found.get().id())
+                    .addKeyValue("dataLossId", found.get().id())
                     .addKeyValue("lostAfter", found.get().lostAfter())
                     .log(
-                            "database has lost committed transactions; see \"A database went back in time\" in the runbook");
+                            "database has lost committed transactions; see \"A database has lost data\" in the runbook");
         }
         open = found.orElse(null);
     }
@@ -166,15 +166,15 @@ public class DataLosses {
         return Objects.requireNonNull(lastCommitted);
     }
 
-    /// Ends a rewind. Repeating it changes nothing.
+    /// Ends a data loss. Repeating it changes nothing.
     ///
     /// @param actor the operator's name and id
-    /// @return whether this database has such a rewind
+    /// @return whether this database has such a data loss
     public boolean resolve(UUID id, String actor, String reason) {
         if (!tables.resolve(id, actor, reason)) {
             return false;
         }
-        log.atInfo().addKeyValue("rewindId", id).log("rewind resolved by an operator");
+        log.atInfo().addKeyValue("dataLossId", id).log("data loss resolved by an operator");
         check();
         return true;
     }

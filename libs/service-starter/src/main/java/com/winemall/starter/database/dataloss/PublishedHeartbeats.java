@@ -46,8 +46,8 @@ public class PublishedHeartbeats implements DisposableBean {
         this.kafka = kafka;
     }
 
-    /// Returns the rewinds of these services' databases, by the name of the service. A service that
-    /// has published nothing, as in an emptied Kafka, is left out.
+    /// Returns the data losses of these services' databases, by the name of the service. A service
+    /// that has published nothing, as in an emptied Kafka, is left out.
     public Map<String, DataLossState> dataLossesOf(Collection<String> services) {
         Map<String, DataLossState> states = new HashMap<>();
         readAll(services)

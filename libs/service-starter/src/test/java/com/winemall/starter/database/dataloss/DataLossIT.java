@@ -58,7 +58,7 @@ class DataLossIT {
     }
 
     @Test
-    void a_running_instance_notices_one_lost_mark_and_tells_the_others() {
+    void a_running_instance_notices_one_lost_heartbeat_and_tells_the_others() {
         var running = new Instance();
         running.tick();
         var kept = running.dataLosses.lastCommitted().at();
@@ -146,7 +146,7 @@ class DataLossIT {
     }
 
     @Test
-    void the_mark_of_another_database_is_ignored() {
+    void the_heartbeat_of_another_database_is_ignored() {
         var before = new Instance();
         before.tick();
         before.kill();
@@ -166,7 +166,7 @@ class DataLossIT {
         before.tick();
         before.kill();
         failOverTo(replica);
-        var unreachable = new FailingMarks(kafka);
+        var unreachable = new FailingHeartbeats(kafka);
 
         var after = new Instance(unreachable);
 
@@ -259,7 +259,7 @@ class DataLossIT {
                     });
         }
 
-        /// @return whether the poll finds an open rewind
+        /// @return whether the poll finds an open data loss
         boolean poll() {
             return transaction.execute(_ -> dataLosses.checkInTransaction());
         }
@@ -270,11 +270,11 @@ class DataLossIT {
         }
     }
 
-    private static final class FailingMarks extends PublishedHeartbeats {
+    private static final class FailingHeartbeats extends PublishedHeartbeats {
 
         volatile boolean isDown = true;
 
-        FailingMarks(KafkaAdmin kafka) {
+        FailingHeartbeats(KafkaAdmin kafka) {
             super(kafka);
         }
 

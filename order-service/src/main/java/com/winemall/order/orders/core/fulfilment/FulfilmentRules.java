@@ -446,7 +446,7 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
 
         record OnHold(FulfilmentHold hold) implements Outcome {}
 
-        /// A database went back in time, and no audit has found out yet which orders that concerns.
+        /// A database has lost data, and no audit has found out yet which orders that concerns.
         record ShippingStopped() implements Outcome {}
 
         /// Without the delivery cost, the total would be less than the provider can charge.

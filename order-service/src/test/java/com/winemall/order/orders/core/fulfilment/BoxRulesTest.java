@@ -71,7 +71,7 @@ class BoxRulesTest {
     }
 
     @Test
-    void after_a_rewind_a_box_can_be_packed_but_does_not_leave() {
+    void after_a_data_loss_a_box_can_be_packed_but_does_not_leave() {
         add(second, first);
         second.paid();
         first.isShippingStopped = true;
@@ -302,7 +302,7 @@ class BoxRulesTest {
 
     @ParameterizedTest
     @CsvSource({"3000, false", "3500, false", "23000, true"})
-    void a_refund_of_the_delivery_that_a_rewind_has_lost_is_not_made_again(
+    void a_refund_of_the_delivery_that_is_missing_after_a_data_loss_is_not_made_again(
             long refunded, boolean includesBottle) {
         List<OrderLine> units =
                 includesBottle ? List.of(new OrderLine(StoredOrder.BAROLO, 1)) : List.of();

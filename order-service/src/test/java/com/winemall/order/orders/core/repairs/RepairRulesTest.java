@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 class RepairRulesTest {
 
     @Test
-    void after_a_rewind_an_order_that_waits_in_a_store_is_not_handed_over() {
+    void after_a_data_loss_an_order_that_waits_in_a_store_is_not_handed_over() {
         var it = anOrder().paid().then(order -> order.fulfilment().ready(null, "123456"));
 
         it.isShippingStopped = true;

@@ -22,7 +22,7 @@ import org.springframework.stereotype.Component;
 /// Copies the pack sizes into the table `pack_size`, and keeps them in memory. Each instance reads
 /// them again when it is notified of a change, or may have missed a notification.
 @Component
-class PackSizeCopies extends BatchListener<ProductEvent> implements PackSizes, ChannelListener {
+class PackSizeReadModel extends BatchListener<ProductEvent> implements PackSizes, ChannelListener {
 
     private static final String CHANNEL = "pack_size_changed";
 
@@ -30,7 +30,7 @@ class PackSizeCopies extends BatchListener<ProductEvent> implements PackSizes, C
     private final PostgresNotifications notifications;
     private volatile @Nullable Map<ProductId, Integer> sizes;
 
-    PackSizeCopies(JdbcClient jdbc, PostgresNotifications notifications) {
+    PackSizeReadModel(JdbcClient jdbc, PostgresNotifications notifications) {
         super(Topics.PRODUCT_EVENTS, "pack-sizes");
         this.jdbc = jdbc;
         this.notifications = notifications;
