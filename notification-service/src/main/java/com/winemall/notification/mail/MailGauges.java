@@ -1,29 +1,24 @@
 package com.winemall.notification.mail;
 
 import com.winemall.notification.content.MailKind;
+import com.winemall.starter.jobs.PolledGauges;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
-import org.springframework.scheduling.annotation.Scheduled;
+import java.util.function.Supplier;
 import org.springframework.stereotype.Component;
 
-/// Metrics of mails that are not sent yet. They are counted in the database, so all instances
-/// report the same values.
+/// Metrics of mails that are not sent yet.
 @Component
 class MailGauges {
 
     private static final MailQueries.Waiting NONE = new MailQueries.Waiting(0, Duration.ZERO);
 
-    private final MailQueries queries;
+    private final Supplier<Map<MailKind, MailQueries.Waiting>> waiting;
 
-    private volatile Map<MailKind, MailQueries.Waiting> waiting = Map.of();
-    private volatile long withoutAddress;
-    private volatile long inDoubt;
-
-    MailGauges(MailQueries queries, MeterRegistry meters) {
-        this.queries = queries;
+    MailGauges(MailQueries queries, PolledGauges gauges, MeterRegistry meters) {
+        this.waiting = gauges.poll(PolledGauges.INTERVAL, Map.of(), queries::waiting);
         for (var kind : MailKind.values()) {
             Gauge.builder("winemall.mail.waiting", () -> waiting(kind).mails())
                     .tag("kind", kind.name())
@@ -33,18 +28,17 @@ class MailGauges {
                     .tag("kind", kind.name())
                     .register(meters);
         }
-        Gauge.builder("winemall.mail.without.address", () -> withoutAddress).register(meters);
-        Gauge.builder("winemall.mail.in.doubt", () -> inDoubt).register(meters);
-    }
-
-    @Scheduled(fixedDelay = 15, timeUnit = TimeUnit.SECONDS)
-    void count() {
-        waiting = queries.waiting();
-        withoutAddress = queries.count(MailQueries.Filter.of(MailStatus.WAITING_FOR_ADDRESS));
-        inDoubt = queries.count(MailQueries.Filter.of(MailStatus.IN_DOUBT));
+        gauges.count(
+                "winemall.mail.without.address",
+                "mails that wait for their customer's address",
+                () -> queries.count(MailQueries.Filter.of(MailStatus.WAITING_FOR_ADDRESS)));
+        gauges.count(
+                "winemall.mail.in.doubt",
+                "mails that may or may not have been sent",
+                () -> queries.count(MailQueries.Filter.of(MailStatus.IN_DOUBT)));
     }
 
     private MailQueries.Waiting waiting(MailKind kind) {
-        return waiting.getOrDefault(kind, NONE);
+        return waiting.get().getOrDefault(kind, NONE);
     }
 }

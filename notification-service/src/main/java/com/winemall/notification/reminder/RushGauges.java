@@ -7,6 +7,7 @@ import com.winemall.notification.lookup.Lookups;
 import com.winemall.notification.mail.MailSettings;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.starter.clients.api.SaleLookup;
+import com.winemall.starter.jobs.PolledGauges;
 import com.winemall.starter.jobs.RetentionPolicy;
 import com.winemall.starter.jobs.RetentionPolicyProvider;
 import com.winemall.starter.web.ProblemException;
@@ -47,6 +48,7 @@ public class RushGauges implements RetentionPolicyProvider {
             MailSettings mails,
             CurrentSettings shop,
             Clock clock,
+            PolledGauges gauges,
             MeterRegistry meters) {
         this.jdbc = jdbc;
         this.reminders = reminders;
@@ -56,6 +58,7 @@ public class RushGauges implements RetentionPolicyProvider {
         this.clock = clock;
         Gauge.builder("winemall.rush.releases", () -> expected.releases()).register(meters);
         Gauge.builder("winemall.rush.customers", () -> expected.customers()).register(meters);
+        gauges.refresh(PolledGauges.INTERVAL, this::count);
     }
 
     @Scheduled(initialDelay = 30, fixedDelay = 30, timeUnit = TimeUnit.SECONDS)
@@ -68,7 +71,6 @@ public class RushGauges implements RetentionPolicyProvider {
         }
     }
 
-    @Scheduled(fixedDelay = 15, timeUnit = TimeUnit.SECONDS)
     public synchronized void count() {
         expected =
                 jdbc.sql(

@@ -14,6 +14,7 @@ import com.winemall.notification.webhook.Attempt.Result;
 import com.winemall.notification.webhook.WebhookDelivery.Status;
 import com.winemall.settings.ServiceKeys;
 import com.winemall.starter.clients.api.StockLookupApi.WineStock;
+import com.winemall.starter.jobs.PolledGauges;
 import com.winemall.starter.messaging.Received;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.secret.WebhookSignatures;
@@ -32,6 +33,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.mock.env.MockEnvironment;
+import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 import tools.jackson.databind.json.JsonMapper;
 
 @NeedsBackends
@@ -412,7 +414,11 @@ class WebhooksIT {
 
     private double failingEndpoints() {
         var meters = new SimpleMeterRegistry();
-        new WebhookGauges(database.jdbc, meters).count();
+        var gauges = new PolledGauges(meters);
+        var timers = new ScheduledTaskRegistrar();
+        new WebhookGauges(database.jdbc, gauges, meters);
+        gauges.configureTasks(timers);
+        timers.getFixedDelayTaskList().forEach(timer -> timer.getRunnable().run());
         return meters.get("winemall.webhook.endpoints.failing").gauge().value();
     }
 }

@@ -1,6 +1,7 @@
 package com.winemall.orchestrator.saga;
 
 import com.winemall.orchestrator.saga.SagaQueries.Group;
+import com.winemall.starter.jobs.PolledGauges;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.MultiGauge.Row;
@@ -9,11 +10,9 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
-import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
-/// Metrics of the sagas that have not ended. Every instance counts the same rows.
+/// Metrics of the sagas that have not ended.
 @Component
 class SagaGauges {
 
@@ -23,7 +22,7 @@ class SagaGauges {
     private final MultiGauge oldest;
     private final MultiGauge stuck;
 
-    SagaGauges(SagaQueries queries, Clock clock, MeterRegistry meters) {
+    SagaGauges(SagaQueries queries, Clock clock, PolledGauges gauges, MeterRegistry meters) {
         this.queries = queries;
         this.clock = clock;
         this.open =
@@ -39,11 +38,11 @@ class SagaGauges {
                 MultiGauge.builder("winemall.sagas.stuck")
                         .description("sagas that do not proceed, by what they wait for")
                         .register(meters);
+        gauges.refresh(PolledGauges.INTERVAL, this::count);
     }
 
     /// States without sagas are reported as 0: an alert ends only if its metric still exists.
-    @Scheduled(fixedDelay = 15, timeUnit = TimeUnit.SECONDS)
-    void count() {
+    private void count() {
         Map<String, Double> sagas = new HashMap<>();
         Map<String, Double> ages = new HashMap<>();
         Map<String, Double> waiting = new HashMap<>();

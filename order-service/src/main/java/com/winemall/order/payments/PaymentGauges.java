@@ -3,20 +3,19 @@ package com.winemall.order.payments;
 import com.winemall.order.orders.Payments;
 import com.winemall.order.orders.Payments.UnderWay;
 import com.winemall.order.orders.core.payments.PaymentStatus;
+import com.winemall.starter.jobs.PolledGauges;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.EnumSet;
-import java.util.Map;
+import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
-import java.util.stream.Collectors;
-import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
-/// Metrics of payments under way. They are counted in the database, so all instances report the
-/// same values.
+/// Metrics of payments under way.
 @Component
 class PaymentGauges {
 
@@ -24,13 +23,12 @@ class PaymentGauges {
     private static final Set<PaymentStatus> AT_THE_PROVIDER =
             EnumSet.of(PaymentStatus.AUTHORIZING, PaymentStatus.CAPTURING, PaymentStatus.RETURNING);
 
-    private final Payments payments;
     private final Clock clock;
 
-    private volatile Map<PaymentStatus, UnderWay> latest = Map.of();
+    private final Supplier<List<UnderWay>> latest;
 
-    PaymentGauges(Payments payments, Clock clock, MeterRegistry meters) {
-        this.payments = payments;
+    PaymentGauges(Payments payments, Clock clock, PolledGauges gauges, MeterRegistry meters) {
+        this.latest = gauges.poll(Duration.ofSeconds(5), List.of(), payments::underWay);
         this.clock = clock;
         for (var status : AT_THE_PROVIDER) {
             Gauge.builder("winemall.payment.under.way", () -> of(status, UnderWay::payments))
@@ -49,16 +47,8 @@ class PaymentGauges {
         }
     }
 
-    @Scheduled(fixedDelayString = "5s")
-    void count() {
-        latest =
-                payments.underWay().stream()
-                        .collect(Collectors.toMap(UnderWay::status, underWay -> underWay));
-    }
-
     private double of(PaymentStatus status, ToDoubleFunction<UnderWay> value) {
-        var underWay = latest.get(status);
-        return underWay == null ? 0 : value.applyAsDouble(underWay);
+        return latest.get().stream().filter(it -> it.status() == status).mapToDouble(value).sum();
     }
 
     private double age(UnderWay underWay) {

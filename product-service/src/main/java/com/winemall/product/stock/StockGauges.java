@@ -1,39 +1,44 @@
 package com.winemall.product.stock;
 
 import com.winemall.product.stock.Stocks.Holds;
+import com.winemall.starter.jobs.PolledGauges;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
 import java.time.Duration;
-import org.springframework.scheduling.annotation.Scheduled;
+import java.util.function.Supplier;
 import org.springframework.stereotype.Component;
 
-/// Metrics of holds and queues. They are counted in the database, so all instances report the same
-/// values.
+/// Metrics of holds and queues.
 @Component
 class StockGauges {
 
-    private static final String COUNT_INTERVAL = "15s";
     private static final Duration EXPIRING_WITHIN = Duration.ofMinutes(1);
 
-    private final Stocks stocks;
     private final Clock clock;
 
-    private volatile Holds latest = new Holds(0, 0, 0, 0, null);
+    private final Supplier<Holds> latest;
 
-    StockGauges(Stocks stocks, Clock clock, MeterRegistry meters) {
-        this.stocks = stocks;
+    StockGauges(Stocks stocks, Clock clock, PolledGauges gauges, MeterRegistry meters) {
+        this.latest =
+                gauges.poll(
+                        PolledGauges.INTERVAL,
+                        new Holds(0, 0, 0, 0, null),
+                        () -> {
+                            var now = clock.instant();
+                            return stocks.holds(now, now.plus(EXPIRING_WITHIN));
+                        });
         this.clock = clock;
-        Gauge.builder("winemall.stock.holds", () -> latest.held())
+        Gauge.builder("winemall.stock.holds", () -> latest.get().held())
                 .description("holds of orders that are not paid")
                 .register(meters);
-        Gauge.builder("winemall.stock.holds.expiring", () -> latest.expiring())
+        Gauge.builder("winemall.stock.holds.expiring", () -> latest.get().expiring())
                 .description("holds that expire within a minute")
                 .register(meters);
-        Gauge.builder("winemall.stock.holds.overdue", () -> latest.overdue())
+        Gauge.builder("winemall.stock.holds.overdue", () -> latest.get().overdue())
                 .description("holds that have expired and were not ended")
                 .register(meters);
-        Gauge.builder("winemall.stock.queue.waiting", () -> latest.waiting())
+        Gauge.builder("winemall.stock.queue.waiting", () -> latest.get().waiting())
                 .description("orders queued for stock")
                 .register(meters);
         Gauge.builder("winemall.stock.queue.oldest.age", this::longestWait)
@@ -42,14 +47,8 @@ class StockGauges {
                 .register(meters);
     }
 
-    @Scheduled(fixedDelayString = COUNT_INTERVAL)
-    void count() {
-        var now = clock.instant();
-        latest = stocks.holds(now, now.plus(EXPIRING_WITHIN));
-    }
-
     private double longestWait() {
-        var since = latest.waitingSince();
+        var since = latest.get().waitingSince();
         return since == null ? 0 : Duration.between(since, clock.instant()).toMillis() / 1000.0;
     }
 }

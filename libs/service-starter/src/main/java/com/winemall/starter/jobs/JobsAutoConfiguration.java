@@ -3,7 +3,7 @@ package com.winemall.starter.jobs;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.context.annotation.Import;
 
-/// Runs a service's [PollingJob]s, and applies its retention policies.
+/// Runs each [PollingJob] and [RetentionPolicy] of a service, and its [PolledGauges].
 @AutoConfiguration
-@Import({PollingJobScheduler.class, Housekeeping.class})
+@Import({PollingJobScheduler.class, Housekeeping.class, PolledGauges.class})
 public class JobsAutoConfiguration {}

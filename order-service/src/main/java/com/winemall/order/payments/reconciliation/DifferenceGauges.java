@@ -1,28 +1,16 @@
 package com.winemall.order.payments.reconciliation;
 
-import io.micrometer.core.instrument.Gauge;
-import io.micrometer.core.instrument.MeterRegistry;
-import org.springframework.scheduling.annotation.Scheduled;
+import com.winemall.starter.jobs.PolledGauges;
 import org.springframework.stereotype.Component;
 
-/// The metric of open differences. They are counted in the database, so all instances report the
-/// same value.
+/// The metric of open differences.
 @Component
 class DifferenceGauges {
 
-    private final PaymentDifferences differences;
-    private volatile long open;
-
-    DifferenceGauges(PaymentDifferences differences, MeterRegistry meters) {
-        this.differences = differences;
-        Gauge.builder("winemall.payment.differences", () -> open)
-                .description(
-                        "differences from the provider's ledger that are neither settled nor acknowledged")
-                .register(meters);
-    }
-
-    @Scheduled(fixedDelayString = "15s")
-    void count() {
-        open = differences.open().size();
+    DifferenceGauges(PaymentDifferences differences, PolledGauges gauges) {
+        gauges.count(
+                "winemall.payment.differences",
+                "differences from the provider's ledger that are neither settled nor acknowledged",
+                () -> differences.open().size());
     }
 }

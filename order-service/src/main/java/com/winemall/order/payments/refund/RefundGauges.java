@@ -2,26 +2,25 @@ package com.winemall.order.payments.refund;
 
 import com.winemall.order.orders.Refunds;
 import com.winemall.order.orders.core.refunds.RefundState;
+import com.winemall.starter.jobs.PolledGauges;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
-import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
-/// Metrics of refunds that customers still wait for. They are counted in the database, so all
-/// instances report the same values.
+/// Metrics of refunds that customers still wait for.
 @Component
 class RefundGauges {
 
-    private final Refunds refunds;
     private final Clock clock;
-    private volatile List<Refunds.Waiting> latest = List.of();
+    private final Supplier<List<Refunds.Waiting>> latest;
 
-    RefundGauges(Refunds refunds, Clock clock, MeterRegistry meters) {
-        this.refunds = refunds;
+    RefundGauges(Refunds refunds, Clock clock, PolledGauges gauges, MeterRegistry meters) {
+        this.latest = gauges.poll(PolledGauges.INTERVAL, List.of(), refunds::waiting);
         this.clock = clock;
         for (var state : RefundState.values()) {
             if (!state.isPaid()) {
@@ -38,13 +37,8 @@ class RefundGauges {
         }
     }
 
-    @Scheduled(fixedDelayString = "15s")
-    void count() {
-        latest = refunds.waiting();
-    }
-
     private double of(RefundState state, ToDoubleFunction<Refunds.Waiting> value) {
-        return latest.stream().filter(it -> it.state() == state).mapToDouble(value).sum();
+        return latest.get().stream().filter(it -> it.state() == state).mapToDouble(value).sum();
     }
 
     private double age(Refunds.Waiting waiting) {

@@ -1,27 +1,28 @@
 package com.winemall.starter.messaging.deadletter;
 
+import com.winemall.starter.jobs.PolledGauges;
 import com.winemall.starter.messaging.PollListener;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.MultiGauge.Row;
 import io.micrometer.core.instrument.Tags;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.scheduling.annotation.Scheduled;
 
 /// Number of waiting dead letters of each consumer. Reports 0, too, so that an alert can resolve.
 class DeadLetterGauges {
 
     private final DeadLetterTable table;
     private final List<Tags> consumers;
-    private final MultiGauge gauges;
+    private final MultiGauge deadLetters;
 
     DeadLetterGauges(
             DeadLetterTable table,
             ObjectProvider<PollListener<?>> listeners,
+            PolledGauges gauges,
             MeterRegistry meters) {
         this.table = table;
         this.consumers =
@@ -29,14 +30,14 @@ class DeadLetterGauges {
                         .orderedStream()
                         .map(listener -> tags(listener.topic().name(), listener.name()))
                         .toList();
-        this.gauges =
+        this.deadLetters =
                 MultiGauge.builder("winemall.dead.letters")
                         .description("dead letters that wait for an operator")
                         .register(meters);
+        gauges.refresh(Duration.ofSeconds(5), this::count);
     }
 
-    @Scheduled(fixedDelay = 5, timeUnit = TimeUnit.SECONDS)
-    void count() {
+    private void count() {
         Map<Tags, Long> waiting = new HashMap<>();
         consumers.forEach(consumer -> waiting.put(consumer, 0L));
         table.waiting()
@@ -46,7 +47,7 @@ class DeadLetterGauges {
                 waiting.entrySet().stream()
                         .<Row<?>>map(entry -> Row.of(entry.getKey(), entry.getValue()))
                         .toList();
-        gauges.register(rows, true);
+        deadLetters.register(rows, true);
     }
 
     private static Tags tags(String topic, String consumer) {
