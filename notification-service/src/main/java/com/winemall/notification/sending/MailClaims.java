@@ -17,6 +17,8 @@ import com.winemall.notification.mail.OutdatedMails;
 import com.winemall.notification.provider.SendResult;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.Languages;
+import com.winemall.starter.jobs.RetentionPolicy;
+import com.winemall.starter.jobs.RetentionPolicyProvider;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Clock;
@@ -34,7 +36,7 @@ import org.springframework.stereotype.Repository;
 /// The pace and the leases have the time of the database, which all instances share. While a mail
 /// is SENDING, its `due_at` is the end of its lease. All other times come from the [Clock].
 @Repository
-class MailClaims {
+class MailClaims implements RetentionPolicyProvider {
 
     /// Claims are made every 250 ms (see [MailSender]). Slots are assigned far enough ahead to last
     /// until the next claim.
@@ -57,6 +59,11 @@ class MailClaims {
         this.pace = new SendRateLimit(settings.perSecond(), SLOTS_AHEAD);
         this.quotas = new MailQuotas(jdbc, settings, clock);
         this.clock = clock;
+    }
+
+    @Override
+    public List<RetentionPolicy> retentionPolicies() {
+        return List.of(allowances.retentionPolicy());
     }
 
     /// Claims mails that are due, as many as the rate and the caller allow. If an instance crashes
