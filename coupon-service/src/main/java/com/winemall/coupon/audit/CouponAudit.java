@@ -32,24 +32,6 @@ class CouponAudit {
     }
 
     @Bean
-    Invariant oneLiveOrderPerCoupon() {
-        return new Invariant(
-                AuditRule.COUPON_HAS_ONE_ORDER,
-                """
-                select min(order_id::text)::uuid,
-                       coupon_code || ' is used by ' || count(*) || ' orders: '
-                       || string_agg(order_id::text, ', ' order by order_id)
-                from redemption
-                where state = 'REDEEMED'
-                  and (:all or coupon_code = any(array(select coupon_code
-                                                       from redemption
-                                                       where order_id = any(:ids::uuid[]))))
-                group by coupon_code
-                having count(*) > 1
-                """);
-    }
-
-    @Bean
     Invariant ordersUseAssignedCoupons() {
         return new Invariant(
                 AuditRule.USED_COUPON_IS_ASSIGNED,
@@ -76,20 +58,6 @@ class CouponAudit {
                       where state = 'ASSIGNED' and (:all or campaign_id = any(:ids::uuid[]))
                       group by campaign_id) given on given.campaign_id = campaign.id
                 where given.coupons > campaign.issued
-                """);
-    }
-
-    @Bean
-    Invariant onePerPerson() {
-        return new Invariant(
-                AuditRule.ONE_COUPON_PER_CUSTOMER,
-                """
-                select campaign_id, customer_id || ' has ' || count(*) || ' of ' || campaign_id
-                from coupon
-                where state = 'ASSIGNED'
-                  and (:all or campaign_id = any(:ids::uuid[]))
-                group by campaign_id, customer_id
-                having count(*) > 1
                 """);
     }
 

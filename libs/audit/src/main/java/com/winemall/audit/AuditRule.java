@@ -17,6 +17,7 @@ import static com.winemall.audit.SubjectKind.SALE;
 import static com.winemall.audit.SubjectKind.SERVICE;
 import static com.winemall.audit.SubjectKind.WINE;
 
+import com.fasterxml.jackson.annotation.JsonAlias;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.settings.Messages;
 import java.time.Duration;
@@ -35,7 +36,6 @@ public enum AuditRule {
     WRITE_OFF_IS_IN_LEDGER(SALE, NO_HOLD, 0),
     ORDER_DRAWS_FROM_ALLOTMENT(ORDER, HOLD, 0, SETTLE_ORDER),
     EARMARK_COMES_FIRST(SALE, NO_HOLD, 0),
-    HELD_WITHIN_ON_HAND(WINE, NO_HOLD, 0),
     SOLD_WITHIN_RECEIVED(WINE, NO_HOLD, 0),
     SOLD_MATCHES_COMMITTED(WINE, NO_HOLD, 0),
     SHORTAGE_IS_IN_LEDGER(WINE, NO_HOLD, 0),
@@ -76,10 +76,8 @@ public enum AuditRule {
     ALLOCATION_LOG_IS_COMPLETE(ORDER, HOLD, 0, SETTLE_ORDER),
 
     // Coupons, checked by coupon-service.
-    COUPON_HAS_ONE_ORDER(ORDER, HOLD, 0, SETTLE_ORDER),
     USED_COUPON_IS_ASSIGNED(ORDER, HOLD, 0, SETTLE_ORDER),
     COUPONS_WITHIN_ISSUED(CAMPAIGN, NO_HOLD, 0, REBUILD_POOL),
-    ONE_COUPON_PER_CUSTOMER(CAMPAIGN, NO_HOLD, 0),
     CAMPAIGN_MATCHES_POOL(CAMPAIGN, NO_HOLD, 0, REBUILD_POOL),
     COUPONS_ARE_COUNTED(CAMPAIGN, NO_HOLD, 0, REBUILD_POOL),
     CAMPAIGN_MATCHES_REDIS(CAMPAIGN, NO_HOLD, 0, REBUILD_POOL),
@@ -90,7 +88,6 @@ public enum AuditRule {
     MAIL_LEASE_ENDS(MAIL, NO_HOLD, 10),
     KNOWN_ADDRESS_IS_USED(MAIL, NO_HOLD, 10),
     FAILED_MAIL_HAS_REASON(MAIL, NO_HOLD, 0),
-    DELETED_ACCOUNT_HAS_NO_ADDRESS(MEMBER, NO_HOLD, 0),
     ANNOUNCEMENT_BEGINS(ANNOUNCEMENT, NO_HOLD, 300),
 
     // What several services know about one order or sale, compared by order-orchestrator.
@@ -125,7 +122,17 @@ public enum AuditRule {
     PRODUCT_SERVICE_ANSWERS(SERVICE, NO_HOLD, 0),
     ORDER_SERVICE_ANSWERS(SERVICE, NO_HOLD, 0),
     COUPON_SERVICE_ANSWERS(SERVICE, NO_HOLD, 0),
-    NOTIFICATION_SERVICE_ANSWERS(SERVICE, NO_HOLD, 0);
+    NOTIFICATION_SERVICE_ANSWERS(SERVICE, NO_HOLD, 0),
+
+    /// Stands for each rule that was removed, but that the services of version 1.0.0 still report.
+    /// order-orchestrator drops these checks. A constraint refuses the rows that they look for.
+    @JsonAlias({
+        "HELD_WITHIN_ON_HAND",
+        "COUPON_HAS_ONE_ORDER",
+        "ONE_COUPON_PER_CUSTOMER",
+        "DELETED_ACCOUNT_HAS_NO_ADDRESS"
+    })
+    REMOVED_RULE(SERVICE, NO_HOLD, 0);
 
     private static final Messages TEXTS = Messages.named("audit-rules");
 

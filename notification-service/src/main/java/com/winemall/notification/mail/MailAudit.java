@@ -58,13 +58,6 @@ class MailAudit {
                 """);
     }
 
-    @Bean
-    Invariant deletedAccountsHaveNoAddress() {
-        return new Invariant(
-                AuditRule.DELETED_ACCOUNT_HAS_NO_ADDRESS,
-                "select id, id::text from customer where has_left and email is not null");
-    }
-
     /// The kinds of mail written about each order. Whether a mail was also sent is one of this
     /// service's own checks.
     ///

@@ -41,7 +41,7 @@ final class FakeServices implements AutoCloseable {
 
     private final HttpServer server;
     private final Map<String, SortedMap<String, Object>> lists = new HashMap<>();
-    private final Map<String, List<Check>> checks = new HashMap<>();
+    private final Map<String, List<?>> checks = new HashMap<>();
     private final List<String> secrets = new CopyOnWriteArrayList<>();
     private final Set<String> authorizations = ConcurrentHashMap.newKeySet();
     private final Set<UUID> changed = ConcurrentHashMap.newKeySet();
@@ -116,6 +116,11 @@ final class FakeServices implements AutoCloseable {
 
     void says(String service, Check check) {
         checks.put("/" + service, List.of(check));
+    }
+
+    /// Reports a rule as holding, by an id that this version need not know.
+    void reports(String service, String ruleId) {
+        checks.put("/" + service, List.of(Map.of("ruleId", ruleId, "holds", true, "detail", "")));
     }
 
     void says(AuditTiming answer) {

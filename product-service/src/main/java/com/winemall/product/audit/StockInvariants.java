@@ -128,17 +128,6 @@ class StockInvariants {
     }
 
     @Bean
-    Invariant neverMoreHeldThanOnHand() {
-        return new Invariant(
-                AuditRule.HELD_WITHIN_ON_HAND,
-                """
-                select product_id, product_id || ': ' || held || ' of ' || on_hand
-                from stock
-                where held < 0 or on_hand < held
-                """);
-    }
-
-    @Bean
     Invariant neverMoreSoldThanReceived() {
         return new Invariant(
                 AuditRule.SOLD_WITHIN_RECEIVED,
