@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
-/// The rules for all requests also hold for those that skip Spring's filters.
+/// The rules for all requests hold for direct routes and for those of Spring.
 @GatewayTest
 class DirectRoutesIT {
 

@@ -22,8 +22,9 @@ import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 import reactor.util.context.ContextView;
 
-/// Reads each [CachedResource] once for all callers that ask for it within the same second. The
-/// gateway sends its own headers to the service, so no visitor can change what the others get.
+/// A cache for one second. It reads each [CachedResource] once for all callers that ask for it
+/// within the same second. The gateway sends its own headers to the service, so no visitor can
+/// change what the others get.
 @Component
 public class MicroCache {
 
@@ -53,7 +54,7 @@ public class MicroCache {
         this.settings = settings;
     }
 
-    /// Whether the answer at this path is shared, and this reader may have it.
+    /// Whether the answer at this path is cached, and this reader may have it.
     ///
     /// @param reader a verified token; null for a visitor who is not logged in
     public boolean has(String path, @Nullable Jwt reader) {

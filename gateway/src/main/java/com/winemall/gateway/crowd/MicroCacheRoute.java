@@ -17,7 +17,7 @@ import reactor.core.publisher.Mono;
 import reactor.netty.http.server.HttpServerRequest;
 
 /// Serves the requests of the shop's own pages from the [MicroCache]. Staff and other clients of
-/// the API get a fresh response each time. Only answers with status 200 are shared: after any other
+/// the API get a fresh response each time. Only answers with status 200 are served: after any other
 /// status, and if the caller may not read the answer, the request is routed as usual. If the
 /// service does not respond, the requests get a 503 without being routed.
 @Component

@@ -24,9 +24,10 @@ import reactor.core.Disposable;
 import reactor.core.Disposables;
 import reactor.core.publisher.Flux;
 
-/// Pushes shared answers, such as the state of a release, to the pages that watch them. Each is
-/// read once a second and encoded once, however many pages there are. Pushing has a fixed pace and
-/// is the first work to stop under load, so a page may skip states, but always gets the latest.
+/// Pushes answers of the [MicroCache], such as the state of a release, to the pages that watch
+/// them. Each is read once a second and encoded once, however many pages there are. Pushing has a
+/// fixed pace and is the first work to stop under load, so a page may skip states, but always gets
+/// the latest.
 ///
 /// The right to read is checked again before each push, because the merchant can change the adult
 /// check while pages are open. [PageConnections] closes a page whose token has expired or was
@@ -71,7 +72,7 @@ class Watches {
         this.load = load;
     }
 
-    /// Replaces the paths that a page watches. Paths whose answers are not shared, that its
+    /// Replaces the paths that a page watches. Paths whose answers are not cached, that its
     /// customer may not read, or that exceed its share are left out; the page keeps polling those.
     void replace(PageConnection page, List<String> wanted) {
         var paths =

@@ -26,7 +26,7 @@ class Preloads {
     private static final String CLOSURE = "/api/closure";
     private static final String STORES = "/api/stores";
 
-    /// The paths of shared answers, by the paths of the pages. A release also brings its wines. It
+    /// The paths of cached answers, by the paths of the pages. A release also brings its wines. It
     /// has the stores because a winner chooses one right after the click, when the shop is busiest.
     private static final Map<String, List<String>> PATHS =
             Map.ofEntries(
@@ -102,6 +102,6 @@ class Preloads {
                 .formatted(clock.instant().getEpochSecond(), json.replace("<", "\\u003c"));
     }
 
-    /// @param path needs no escaping in JSON, because shared paths have no special characters
+    /// @param path needs no escaping in JSON, because cached paths have no special characters
     private record Answer(String path, String body) {}
 }

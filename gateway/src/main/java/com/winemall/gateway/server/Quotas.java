@@ -5,7 +5,7 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.stereotype.Component;
 
-/// Creates each [Quota] of this gateway.
+/// Creates each [Quota] of this gateway. Its setting and its metrics call a quota a budget.
 @Component
 public class Quotas {
 

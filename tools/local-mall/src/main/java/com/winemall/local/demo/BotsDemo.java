@@ -134,14 +134,14 @@ public final class BotsDemo extends Demo {
         var refused = refusals();
         refused.replaceAll((limit, count) -> count - before.getOrDefault(limit, 0L));
         refused.values().removeIf(count -> count == 0);
-        out.println("  refusals of the gateway's budgets: " + refused);
-        for (var budget : List.of("connections", "pages", "watches", "requests", "long-bodies")) {
+        out.println("  refusals of the gateway's quotas: " + refused);
+        for (var quota : List.of("connections", "pages", "watches", "requests", "long-bodies")) {
             check(
-                    "the script has reached its share of " + budget,
-                    refused.containsKey("share of " + budget));
+                    "the script has reached its share of " + quota,
+                    refused.containsKey("share of " + quota));
         }
         check(
-                "budgets that were used up",
+                "quotas that were used up",
                 0,
                 refused.keySet().stream().filter(it -> it.startsWith("total")).count());
         return release;
