@@ -1,7 +1,13 @@
 # Generated from the controllers: mvn test -pl deploy/all-in-one -am -Dtest=OpenApiTest -Dwinemall.openapi.write=true
 openapi: 3.1.0
 info:
-  description: "Roles, limits and problem codes: docs/http-api.md"
+  description: "`docs/http-api.md` has the conventions and the main flows. Each operation\
+    \ names the roles of which its caller needs one. Every member has the role `CUSTOMER`,\
+    \ and no API key has it. Besides the problem codes that it names, each operation\
+    \ can answer 400 `INVALID_REQUEST`; 401 `UNAUTHENTICATED`; 403 `FORBIDDEN`; 405\
+    \ `METHOD_NOT_ALLOWED`; 406 `NOT_ACCEPTABLE`; 408 `REQUEST_TIMEOUT`; 413 `PAYLOAD_TOO_LARGE`;\
+    \ 415 `UNSUPPORTED_MEDIA_TYPE`; 429 `TOO_MANY_REQUESTS`; 500 `INTERNAL_ERROR`;\
+    \ 503 `SERVICE_UNAVAILABLE`."
   license:
     identifier: Apache-2.0
     name: Apache-2.0
@@ -15,6 +21,10 @@ security:
 paths:
   /.well-known/jwks.json:
     get:
+      description: |-
+        The answer is a JWK set. Access tokens are signed with ES256.
+
+        **Roles:** none; the call needs no token.
       operationId: keyPublished
       responses:
         "200":
@@ -32,6 +42,10 @@ paths:
       - Key
   /api/addresses:
     get:
+      description: |-
+        These are the last 10 different addresses.
+
+        **Roles:** `CUSTOMER`.
       operationId: addressEarlier
       responses:
         "200":
@@ -47,8 +61,16 @@ paths:
       summary: List the addresses of the customer's earlier orders
       tags:
       - Address
+      x-roles:
+      - CUSTOMER
   /api/addresses/quotes:
     post:
+      description: |-
+        Give either the `bottles` and `subtotal` of a cart, in which a case counts as its bottles, or the `orderId` of an own unpaid order. The answer is `FULFILMENT_NOT_POSSIBLE` if the shop does not deliver.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 404 `ORDER_NOT_FOUND`; 409 `COUNTRY_NOT_SERVED`, `FULFILMENT_NOT_POSSIBLE`.
       operationId: addressQuote
       requestBody:
         content:
@@ -68,8 +90,18 @@ paths:
       summary: Get the cost of delivery to a place
       tags:
       - Address
+      x-problem-codes:
+      - 404 ORDER_NOT_FOUND
+      - 409 COUNTRY_NOT_SERVED
+      - 409 FULFILMENT_NOT_POSSIBLE
+      x-roles:
+      - CUSTOMER
   /api/addresses/rules:
     get:
+      description: |-
+        Countries are given as ISO codes. An address in a country that is not among `countries`, or with a postal code that has no zone, gets `COUNTRY_NOT_SERVED` wherever it is given.
+
+        **Roles:** `CUSTOMER`.
       operationId: addressRules
       responses:
         "200":
@@ -83,8 +115,16 @@ paths:
       summary: Get the countries that the shop sends to
       tags:
       - Address
+      x-roles:
+      - CUSTOMER
   /api/addresses/searches:
     post:
+      description: |-
+        The answer has at most 10 addresses in the country that `GET /api/addresses/rules` names as `searchIn`. It is 404 if the shop has no such country.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 404 `NOT_FOUND`; 422 `ADDRESS_SEARCH_TOO_VAGUE`; 503 `ADDRESS_SEARCH_UNAVAILABLE`.
       operationId: addressFind
       requestBody:
         content:
@@ -104,8 +144,20 @@ paths:
       summary: Search for a postal address
       tags:
       - Address
+      x-problem-codes:
+      - 404 NOT_FOUND
+      - 422 ADDRESS_SEARCH_TOO_VAGUE
+      - 503 ADDRESS_SEARCH_UNAVAILABLE
+      x-roles:
+      - CUSTOMER
   /api/addresses/{id}:
     delete:
+      description: |-
+        The orders keep the address.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 404 `NOT_FOUND`.
       operationId: addressForget
       parameters:
       - in: path
@@ -122,8 +174,18 @@ paths:
       summary: Stop listing an earlier address
       tags:
       - Address
+      x-problem-codes:
+      - 404 NOT_FOUND
+      x-roles:
+      - CUSTOMER
   /api/advertising/unsubscribe:
     get:
+      description: |-
+        The call changes nothing, and answers 303 to a page that asks for confirmation.
+
+        **Roles:** none; the call needs no token.
+
+        **Problem codes:** 400 `INVALID_LINK`.
       operationId: advertisingAskToEndAdvertising
       parameters:
       - in: query
@@ -140,7 +202,15 @@ paths:
       summary: Go to the page that offers to end advertising
       tags:
       - Advertising
+      x-problem-codes:
+      - 400 INVALID_LINK
     post:
+      description: |-
+        This is the one-click unsubscribe of RFC 8058. Its body is ignored, pages of any origin may send it, and it can be repeated. The link does not expire, but gets `INVALID_LINK` after the account was deleted.
+
+        **Roles:** none; the call needs no token.
+
+        **Problem codes:** 400 `INVALID_LINK`.
       operationId: advertisingEndAdvertising
       parameters:
       - in: query
@@ -157,8 +227,14 @@ paths:
       summary: End advertising by the link in a mail
       tags:
       - Advertising
+      x-problem-codes:
+      - 400 INVALID_LINK
   /api/allocations:
     get:
+      description: |-
+        `GET /api/events` does not list allocations. `docs/architecture.md` explains their statuses.
+
+        **Roles:** `ADMIN`.
       operationId: allocationList
       parameters:
       - in: query
@@ -197,8 +273,16 @@ paths:
       summary: List all allocations
       tags:
       - Allocation
+      x-roles:
+      - ADMIN
   /api/allocations/me:
     get:
+      description: |-
+        The newest allocation comes first, and its `status` is `OPEN`, `GRANTING` or `CLOSED`. `items` has the wines that were offered to the customer so far. The customer orders a share with `POST /api/events/{id}/entries`.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`.
       operationId: allocationMine
       responses:
         "200":
@@ -214,8 +298,18 @@ paths:
       summary: List the customer's shares of allocations
       tags:
       - Allocation
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
+      x-roles:
+      - CUSTOMER
   /api/allocations/{id}:
     get:
+      description: |-
+        `items` has each wine, and the allocation is `OPEN` if one of its wines is. `docs/architecture.md` explains the statuses.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `EVENT_NOT_FOUND`.
       operationId: allocationOne
       parameters:
       - in: path
@@ -236,8 +330,18 @@ paths:
       summary: Get an allocation
       tags:
       - Allocation
+      x-problem-codes:
+      - 404 EVENT_NOT_FOUND
+      x-roles:
+      - ADMIN
   /api/allocations/{id}/leftover:
     put:
+      description: |-
+        The units go on sale, to staff, or to the item of the target release that sells the same wine. The answer is `WRONG_STATUS` once they have been passed on. With several wines, the call is about the one in `productId`, or else about the first.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `EVENT_NOT_FOUND`; 409 `WRONG_STATUS`.
       operationId: allocationChoose
       parameters:
       - in: path
@@ -270,8 +374,17 @@ paths:
       summary: Choose where the rest of an allocation goes
       tags:
       - Allocation
+      x-problem-codes:
+      - 404 EVENT_NOT_FOUND
+      - 409 WRONG_STATUS
+      x-roles:
+      - ADMIN
   /api/announcements:
     get:
+      description: |-
+        The newest announcement comes first.
+
+        **Roles:** `ADMIN`.
       operationId: announcementList
       parameters:
       - in: query
@@ -310,7 +423,17 @@ paths:
       summary: List the announcements
       tags:
       - Announcement
+      x-roles:
+      - ADMIN
     post:
+      description: |-
+        A draft needs either `eventId` or up to 6 `productIds`. The subject has up to 100 characters and the message up to 2,000, each in at least one language. Without `groupId` it is for all customers. It goes only to those who consent to advertising when their mail is sent.
+
+        Here and in the other calls about announcements, `NOTHING_TO_ANNOUNCE` means that the sale is unknown, over or sold out, or that none of the wines can be ordered from the shelf. The answer is 503 if the service of the sale or the wines is down.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 409 `NOTHING_TO_ANNOUNCE`, `REQUEST_IN_PROGRESS`; 422 `IDEMPOTENCY_KEY_REUSED`.
       operationId: announcementCreate
       parameters:
       - description: A repeated request with the same key has no second effect.
@@ -338,8 +461,20 @@ paths:
       summary: Write the draft of an announcement
       tags:
       - Announcement
+      x-problem-codes:
+      - 409 NOTHING_TO_ANNOUNCE
+      - 409 REQUEST_IN_PROGRESS
+      - 422 IDEMPOTENCY_KEY_REUSED
+      x-roles:
+      - ADMIN
   /api/announcements/{id}:
     delete:
+      description: |-
+        Only a draft can be deleted.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `NOT_FOUND`; 409 `ANNOUNCEMENT_NOT_DRAFT`.
       operationId: announcementDelete
       parameters:
       - in: path
@@ -356,7 +491,18 @@ paths:
       summary: Delete the draft of an announcement
       tags:
       - Announcement
+      x-problem-codes:
+      - 404 NOT_FOUND
+      - 409 ANNOUNCEMENT_NOT_DRAFT
+      x-roles:
+      - ADMIN
     get:
+      description: |-
+        The answer has the fields of the draft, its `status`, and the numbers of its mails that are `sent` and `waiting`.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `NOT_FOUND`.
       operationId: announcementOne
       parameters:
       - in: path
@@ -377,7 +523,17 @@ paths:
       summary: Get an announcement
       tags:
       - Announcement
+      x-problem-codes:
+      - 404 NOT_FOUND
+      x-roles:
+      - ADMIN
     put:
+      description: |-
+        The body is that of `POST /api/announcements`. Only a draft can be replaced.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `NOT_FOUND`; 409 `ANNOUNCEMENT_NOT_DRAFT`, `NOTHING_TO_ANNOUNCE`.
       operationId: announcementReplace
       parameters:
       - in: path
@@ -404,8 +560,20 @@ paths:
       summary: Replace the draft of an announcement
       tags:
       - Announcement
+      x-problem-codes:
+      - 404 NOT_FOUND
+      - 409 ANNOUNCEMENT_NOT_DRAFT
+      - 409 NOTHING_TO_ANNOUNCE
+      x-roles:
+      - ADMIN
   /api/announcements/{id}/estimate:
     get:
+      description: |-
+        `lastAt` is the estimated time of the last mail, and takes waiting mails and earlier announcements into account. `late` is true if it is after `opensAt`, the first opening of the release.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `NOT_FOUND`; 409 `NOTHING_TO_ANNOUNCE`.
       operationId: announcementEstimate
       parameters:
       - in: path
@@ -432,8 +600,19 @@ paths:
       summary: "Find out who would get an announcement, and how long that would take"
       tags:
       - Announcement
+      x-problem-codes:
+      - 404 NOT_FOUND
+      - 409 NOTHING_TO_ANNOUNCE
+      x-roles:
+      - ADMIN
   /api/announcements/{id}/mail:
     get:
+      description: |-
+        `language` is `KO`, `EN` or any further language of the shop.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `NOT_FOUND`; 409 `NOTHING_TO_ANNOUNCE`.
       operationId: announcementMail
       parameters:
       - in: path
@@ -462,8 +641,19 @@ paths:
       summary: Get the mail of an announcement as an HTML document
       tags:
       - Announcement
+      x-problem-codes:
+      - 404 NOT_FOUND
+      - 409 NOTHING_TO_ANNOUNCE
+      x-roles:
+      - ADMIN
   /api/announcements/{id}/preview:
     get:
+      description: |-
+        `language` is `KO`, `EN` or any further language of the shop.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `NOT_FOUND`; 409 `NOTHING_TO_ANNOUNCE`.
       operationId: announcementPreview
       parameters:
       - in: path
@@ -492,8 +682,19 @@ paths:
       summary: Get the mail of an announcement
       tags:
       - Announcement
+      x-problem-codes:
+      - 404 NOT_FOUND
+      - 409 NOTHING_TO_ANNOUNCE
+      x-roles:
+      - ADMIN
   /api/announcements/{id}/sending:
     delete:
+      description: |-
+        A scheduled announcement becomes a draft again, and one that is being sent stops.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `NOT_FOUND`.
       operationId: announcementStop
       parameters:
       - in: path
@@ -514,7 +715,17 @@ paths:
       summary: Stop an announcement
       tags:
       - Announcement
+      x-problem-codes:
+      - 404 NOT_FOUND
+      x-roles:
+      - ADMIN
     put:
+      description: |-
+        The announcement is sent at `sendAt`, or now if that time is absent or has passed. A time after the end of the sale gets 400. Once the sending has begun, the call changes nothing. An announcement that was stopped gets `ANNOUNCEMENT_NOT_DRAFT`.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `NOT_FOUND`; 409 `ANNOUNCEMENT_NOT_DRAFT`, `NOTHING_TO_ANNOUNCE`, `SELLER_INCOMPLETE`.
       operationId: announcementSend
       parameters:
       - in: path
@@ -541,8 +752,21 @@ paths:
       summary: Send an announcement now or later
       tags:
       - Announcement
+      x-problem-codes:
+      - 404 NOT_FOUND
+      - 409 ANNOUNCEMENT_NOT_DRAFT
+      - 409 NOTHING_TO_ANNOUNCE
+      - 409 SELLER_INCOMPLETE
+      x-roles:
+      - ADMIN
   /api/announcements/{id}/tests:
     post:
+      description: |-
+        The mail goes only to `address`, in the given language.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `NOT_FOUND`; 409 `NOTHING_TO_ANNOUNCE`.
       operationId: announcementTest
       parameters:
       - in: path
@@ -565,8 +789,17 @@ paths:
       summary: Send an announcement to one address as a test
       tags:
       - Announcement
+      x-problem-codes:
+      - 404 NOT_FOUND
+      - 409 NOTHING_TO_ANNOUNCE
+      x-roles:
+      - ADMIN
   /api/audit:
     get:
+      description: |-
+        The audit checks everything. With `onlyChanges=true` it checks what has changed since the last run and what the open findings name, like a scheduled audit. `ruleId` identifies a rule. `title` has its sentence, which may be reworded, and `name` is the English one.
+
+        **Roles:** `ADMIN`.
       operationId: shopAuditAudit
       parameters:
       - in: query
@@ -589,8 +822,16 @@ paths:
       summary: Run the audit of the whole shop
       tags:
       - ShopAudit
+      x-roles:
+      - ADMIN
   /api/audit/findings:
     get:
+      description: |-
+        The newest finding comes first, and `status` is `OPEN` by default. `subject` is the id of what the violation is about, and `subjectKind` says what that is, such as `ORDER`, `WINE` or `SALE`.
+
+        `holdsOrder` is true while a finding about an order's bottles or money is open. A paid order then has the `hold` `IN_DOUBT` unless it already has another hold. Packing, shipping and handing over then get `ORDER_ON_HOLD`, refunds get `NOT_REFUNDABLE`, and the refund of a cancellation is `HELD`.
+
+        **Roles:** `ADMIN`.
       operationId: findingList
       parameters:
       - in: query
@@ -639,8 +880,16 @@ paths:
       summary: List the findings of the audit
       tags:
       - Finding
+      x-roles:
+      - ADMIN
   /api/audit/findings/{id}/acknowledgement:
     post:
+      description: |-
+        The next audit becomes due at once. From that audit on, the finding no longer counts as a violation of its rule, and no longer keeps its order on hold.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `FINDING_NOT_FOUND`; 409 `FINDING_NOT_OPEN`.
       operationId: findingAcknowledge
       parameters:
       - in: path
@@ -667,8 +916,19 @@ paths:
       summary: Accept a finding as it is
       tags:
       - Finding
+      x-problem-codes:
+      - 404 FINDING_NOT_FOUND
+      - 409 FINDING_NOT_OPEN
+      x-roles:
+      - ADMIN
   /api/audit/findings/{id}/repairs:
     get:
+      description: |-
+        The answer says what each possible repair would do now. `unavailable` names the services that did not answer. A resolved finding gets `FINDING_NOT_OPEN`.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `FINDING_NOT_FOUND`; 409 `FINDING_NOT_OPEN`, `REPAIR_OUTDATED`.
       operationId: findingPreview
       parameters:
       - in: path
@@ -689,7 +949,19 @@ paths:
       summary: See how a finding can be repaired
       tags:
       - Finding
+      x-problem-codes:
+      - 404 FINDING_NOT_FOUND
+      - 409 FINDING_NOT_OPEN
+      - 409 REPAIR_OUTDATED
+      x-roles:
+      - ADMIN
     post:
+      description: |-
+        The finding is resolved by the next audit that no longer finds it. The answer is `REPAIR_OUTDATED` if the repair would now do something other than its preview showed. After a 503, a part of the repair may have been done, and a new preview shows what remains.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `FINDING_NOT_FOUND`; 409 `FINDING_NOT_OPEN`, `REPAIR_OUTDATED`.
       operationId: findingRepair
       parameters:
       - in: path
@@ -716,8 +988,18 @@ paths:
       summary: Run a repair that the preview has shown
       tags:
       - Finding
+      x-problem-codes:
+      - 404 FINDING_NOT_FOUND
+      - 409 FINDING_NOT_OPEN
+      - 409 REPAIR_OUTDATED
+      x-roles:
+      - ADMIN
   /api/audit/latest:
     get:
+      description: |-
+        `percentDone` is present while an audit is requested or runs in the background.
+
+        **Roles:** `ADMIN`.
       operationId: shopAuditLatest
       responses:
         "200":
@@ -731,8 +1013,16 @@ paths:
       summary: Get the result of the last audit
       tags:
       - ShopAudit
+      x-roles:
+      - ADMIN
   /api/audit/runs:
     post:
+      description: |-
+        This is the audit of `GET /api/audit`, but it may take longer than the 55 s that the gateway waits. Requests that arrive during a run share the next run. The answer is that of `GET /api/audit/latest`. The call needs the setting `winemall.auditor.secret`.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 409 `NO_AUDITOR_SECRET`.
       operationId: shopAuditStart
       parameters:
       - in: query
@@ -753,8 +1043,16 @@ paths:
       summary: Start an audit in the background
       tags:
       - ShopAudit
+      x-problem-codes:
+      - 409 NO_AUDITOR_SECRET
+      x-roles:
+      - ADMIN
   /api/auth/account-claims:
     post:
+      description: |-
+        Send either `email` or `customerId`. The answer is 202 in any case. An unclaimed account is mailed the link `/claim?token=`, which is valid for seven days. An account gets at most five such links in a day.
+
+        **Roles:** none; the call needs no token.
       operationId: claimAccountRequestClaimLink
       requestBody:
         content:
@@ -772,6 +1070,12 @@ paths:
       tags:
       - ClaimAccount
     put:
+      description: |-
+        The address is then confirmed, and the age still has to be checked. Without `advertising`, an imported consent stays. The answer is `EMAIL_TAKEN` if another account has confirmed the same mailbox.
+
+        **Roles:** none; the call needs no token.
+
+        **Problem codes:** 400 `INVALID_LINK`, `PASSWORD_TOO_COMMON`; 403 `UNDER_AGE`; 409 `EMAIL_TAKEN`.
       operationId: claimAccountClaimAccount
       requestBody:
         content:
@@ -788,8 +1092,19 @@ paths:
       summary: Claim an imported account with the token of its link
       tags:
       - ClaimAccount
+      x-problem-codes:
+      - 400 INVALID_LINK
+      - 400 PASSWORD_TOO_COMMON
+      - 403 UNDER_AGE
+      - 409 EMAIL_TAKEN
   /api/auth/account-claims/previews:
     post:
+      description: |-
+        The call changes nothing, so the link stays valid.
+
+        **Roles:** none; the call needs no token.
+
+        **Problem codes:** 400 `INVALID_LINK`.
       operationId: claimAccountPreviewClaim
       requestBody:
         content:
@@ -810,12 +1125,23 @@ paths:
       summary: Get the account that a link claims
       tags:
       - ClaimAccount
+      x-problem-codes:
+      - 400 INVALID_LINK
   /api/auth/login:
     post:
+      description: |-
+        An access token is valid for 15 minutes, and a refresh token for 30 days. If the password is right and the account has a second factor, a missing `code` gets `CODE_REQUIRED`, and a wrong one `WRONG_SECOND_FACTOR`. After 5 wrong passwords in a row, the client gets `LOGIN_LOCKED` with `Retry-After`, and has to wait 30 seconds the first time.
+
+        **Roles:** none; the call needs no token.
+
+        **Problem codes:** 401 `BAD_CREDENTIALS`, `CODE_REQUIRED`, `WRONG_SECOND_FACTOR`; 403 `ACCOUNT_BLOCKED`; 429 `LOGIN_LOCKED`.
       operationId: authLogin
       requestBody:
         content:
           application/json:
+            example:
+              email: anna@example.com
+              password: a long phrase of her own
             schema:
               $ref: "#/components/schemas/Credentials"
         required: true
@@ -823,6 +1149,11 @@ paths:
         "200":
           content:
             application/json:
+              example:
+                accessToken: ACCESS-TOKEN
+                tokenType: Bearer
+                expiresIn: 900
+                refreshToken: REFRESH-TOKEN
               schema:
                 $ref: "#/components/schemas/TokenPair"
           description: OK
@@ -832,8 +1163,18 @@ paths:
       summary: "Log in with a password, and get tokens"
       tags:
       - Auth
+      x-problem-codes:
+      - 401 BAD_CREDENTIALS
+      - 401 CODE_REQUIRED
+      - 401 WRONG_SECOND_FACTOR
+      - 403 ACCOUNT_BLOCKED
+      - 429 LOGIN_LOCKED
   /api/auth/logout:
     post:
+      description: |-
+        The access tokens of this login end with it.
+
+        **Roles:** none; the call needs no token.
       operationId: authLogout
       requestBody:
         content:
@@ -852,6 +1193,10 @@ paths:
       - Auth
   /api/auth/password-resets:
     post:
+      description: |-
+        The answer is 202 for any address. A member is mailed the link `/reset?token=`, and an unclaimed account the link `/claim?token=`.
+
+        **Roles:** none; the call needs no token.
       operationId: resetPasswordRequest
       requestBody:
         content:
@@ -869,6 +1214,12 @@ paths:
       tags:
       - ResetPassword
     put:
+      description: |-
+        All logins of the member end.
+
+        **Roles:** none; the call needs no token.
+
+        **Problem codes:** 400 `INVALID_LINK`, `PASSWORD_TOO_COMMON`.
       operationId: resetPasswordReset
       requestBody:
         content:
@@ -885,8 +1236,17 @@ paths:
       summary: Set a new password with the token of such a link
       tags:
       - ResetPassword
+      x-problem-codes:
+      - 400 INVALID_LINK
+      - 400 PASSWORD_TOO_COMMON
   /api/auth/refresh:
     post:
+      description: |-
+        The answer has a new refresh token. A token that was used before gets `REFRESH_REUSED`, which ends the login, and an unknown or expired one gets `BAD_CREDENTIALS`. A login is renewed for at most 90 days, and that of staff for 12 hours.
+
+        **Roles:** none; the call needs no token.
+
+        **Problem codes:** 401 `BAD_CREDENTIALS`, `REFRESH_REUSED`.
       operationId: authRefresh
       requestBody:
         content:
@@ -907,8 +1267,15 @@ paths:
       summary: Exchange a refresh token for new tokens
       tags:
       - Auth
+      x-problem-codes:
+      - 401 BAD_CREDENTIALS
+      - 401 REFRESH_REUSED
   /api/carriers:
     get:
+      description: |-
+        The parcels of these carriers get a `trackingUrl`.
+
+        **Roles:** `CELLAR`, `ADMIN`.
       operationId: fulfilmentCarriers
       responses:
         "200":
@@ -924,8 +1291,15 @@ paths:
       summary: List the carriers whose parcels can be tracked
       tags:
       - Fulfilment
+      x-roles:
+      - CELLAR
+      - ADMIN
   /api/closure:
     delete:
+      description: |-
+        The shop takes orders again at once.
+
+        **Roles:** `ADMIN`.
       operationId: closureRemove
       responses:
         "204":
@@ -935,7 +1309,13 @@ paths:
       summary: End the shop's holidays
       tags:
       - Closure
+      x-roles:
+      - ADMIN
     get:
+      description: |-
+        While `closed` is true, new orders, entries, allocation requests and grants get `SHOP_CLOSED` with `until` and `message`. A repeated request for an earlier order still gets its stored answer. Closed days move the deadlines of customers.
+
+        **Roles:** none; the call needs no token.
       operationId: closureFind
       responses:
         "200":
@@ -951,6 +1331,10 @@ paths:
       tags:
       - Closure
     put:
+      description: |-
+        Without `from`, the holidays begin now. `until` must be within a year.
+
+        **Roles:** `ADMIN`.
       operationId: closureSet
       requestBody:
         content:
@@ -970,8 +1354,16 @@ paths:
       summary: Close the shop for holidays
       tags:
       - Closure
+      x-roles:
+      - ADMIN
   /api/coupon-campaigns:
     get:
+      description: |-
+        Customers claim a coupon with `POST /api/coupon-campaigns/{campaignId}/claims`.
+
+        **Roles:** none; the call needs no token.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`.
       operationId: campaignList
       parameters:
       - in: query
@@ -1011,7 +1403,15 @@ paths:
       summary: List the coupon campaigns
       tags:
       - Campaign
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
     post:
+      description: |-
+        The `type` of the discount is `AMOUNT` or `PERCENT`. A campaign has up to 1,000,000 coupons.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 409 `REQUEST_IN_PROGRESS`; 422 `IDEMPOTENCY_KEY_REUSED`.
       operationId: campaignCreate
       parameters:
       - description: A repeated request with the same key has no second effect.
@@ -1024,6 +1424,14 @@ paths:
       requestBody:
         content:
           application/json:
+            example:
+              name: Spring
+              discount:
+                type: PERCENT
+                value: 10
+                max: 20000
+              quantity: 500
+              validUntil: 2027-04-30T15:00:00Z
             schema:
               $ref: "#/components/schemas/CreateCampaign"
         required: true
@@ -1039,8 +1447,19 @@ paths:
       summary: Create a coupon campaign
       tags:
       - Campaign
+      x-problem-codes:
+      - 409 REQUEST_IN_PROGRESS
+      - 422 IDEMPOTENCY_KEY_REUSED
+      x-roles:
+      - ADMIN
   /api/coupon-campaigns/receipt-keys:
     get:
+      description: |-
+        The answer is a JWK set.
+
+        **Roles:** none; the call needs no token.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`.
       operationId: campaignReportReceiptKeys
       responses:
         "200":
@@ -1056,8 +1475,16 @@ paths:
       summary: Get the public keys of the receipts of claims
       tags:
       - CampaignReport
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
   /api/coupon-campaigns/{campaignId}:
     get:
+      description: |-
+        A claim shortly before the start takes part in a lottery, and `lotteryHash` is the hash of that lottery's secret.
+
+        **Roles:** none; the call needs no token.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `CAMPAIGN_NOT_FOUND`.
       operationId: campaignOne
       parameters:
       - in: path
@@ -1079,8 +1506,17 @@ paths:
       summary: Get a coupon campaign
       tags:
       - Campaign
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
+      - 404 CAMPAIGN_NOT_FOUND
   /api/coupon-campaigns/{campaignId}/admissions:
     get:
+      description: |-
+        The log is available once the campaign has ended. `docs/admission-log.md` describes it.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `CAMPAIGN_NOT_FOUND`; 409 `CAMPAIGN_NOT_OVER`.
       operationId: campaignReportAdmissions
       parameters:
       - in: path
@@ -1102,8 +1538,20 @@ paths:
       summary: Download the admission log of a campaign
       tags:
       - CampaignReport
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
+      - 404 CAMPAIGN_NOT_FOUND
+      - 409 CAMPAIGN_NOT_OVER
+      x-roles:
+      - CUSTOMER
   /api/coupon-campaigns/{campaignId}/audit:
     get:
+      description: |-
+        The answer has the same counts from both, which should agree.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `CAMPAIGN_NOT_FOUND`.
       operationId: campaignReportAudit
       parameters:
       - in: path
@@ -1124,8 +1572,18 @@ paths:
       summary: Compare a campaign in Redis and in the database
       tags:
       - CampaignReport
+      x-problem-codes:
+      - 404 CAMPAIGN_NOT_FOUND
+      x-roles:
+      - ADMIN
   /api/coupon-campaigns/{campaignId}/claims:
     post:
+      description: |-
+        The answer is 201 with the outcome `ASSIGNED` and a `couponCode`, or 202 with `WAITING` and a `position` on the waitlist. A repeated claim gets 200 with the current state. `CAMPAIGN_NOT_OPEN` is the answer before `validFrom`, after `validUntil` and while the campaign is paused. The answer is 503 while Redis is down.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `EMAIL_NOT_CONFIRMED`, `INELIGIBLE`; 404 `CAMPAIGN_NOT_FOUND`; 409 `CAMPAIGN_NOT_OPEN`, `REQUEST_IN_PROGRESS`; 422 `IDEMPOTENCY_KEY_REUSED`; 503 `SELLING_STOPPED`.
       operationId: claimClaim
       parameters:
       - in: path
@@ -1165,8 +1623,25 @@ paths:
       summary: "Claim a coupon, or a place in the queue for one"
       tags:
       - Claim
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
+      - 403 EMAIL_NOT_CONFIRMED
+      - 403 INELIGIBLE
+      - 404 CAMPAIGN_NOT_FOUND
+      - 409 CAMPAIGN_NOT_OPEN
+      - 409 REQUEST_IN_PROGRESS
+      - 422 IDEMPOTENCY_KEY_REUSED
+      - 503 SELLING_STOPPED
+      x-roles:
+      - CUSTOMER
   /api/coupon-campaigns/{campaignId}/claims/me:
     delete:
+      description: |-
+        A customer who has a coupon gives it back with `DELETE /api/coupons/{code}` instead.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `NOT_IN_QUEUE`.
       operationId: claimLeave
       parameters:
       - in: path
@@ -1183,7 +1658,18 @@ paths:
       summary: Leave the queue of a campaign
       tags:
       - Claim
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
+      - 404 NOT_IN_QUEUE
+      x-roles:
+      - CUSTOMER
     get:
+      description: |-
+        The answer has the customer's coupon, or the place on the waitlist.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `CAMPAIGN_NOT_FOUND`, `CLAIM_NOT_FOUND`; 409 `CAMPAIGN_NOT_OPEN`.
       operationId: claimMine
       parameters:
       - in: path
@@ -1204,8 +1690,21 @@ paths:
       summary: Get the customer's claim
       tags:
       - Claim
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
+      - 404 CAMPAIGN_NOT_FOUND
+      - 404 CLAIM_NOT_FOUND
+      - 409 CAMPAIGN_NOT_OPEN
+      x-roles:
+      - CUSTOMER
   /api/coupon-campaigns/{campaignId}/claims/me/receipt:
     get:
+      description: |-
+        The receipt is a JWS (ES256) of `sub`, `pool`, `number`, `units`, `arrivedAt` and `admittedAt`. A customer without a coupon has none. `GET /api/coupon-campaigns/receipt-keys` has the keys that verify it.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `CLAIM_NOT_FOUND`.
       operationId: claimReceipt
       parameters:
       - in: path
@@ -1226,8 +1725,19 @@ paths:
       summary: Get the signed receipt of the customer's claim
       tags:
       - Claim
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
+      - 404 CLAIM_NOT_FOUND
+      x-roles:
+      - CUSTOMER
   /api/coupon-campaigns/{campaignId}/close:
     post:
+      description: |-
+        No more coupons can be claimed or issued. With `revoke`, the unused coupons become invalid.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `CAMPAIGN_NOT_FOUND`.
       operationId: campaignClose
       parameters:
       - in: path
@@ -1254,8 +1764,18 @@ paths:
       summary: End a coupon campaign
       tags:
       - Campaign
+      x-problem-codes:
+      - 404 CAMPAIGN_NOT_FOUND
+      x-roles:
+      - ADMIN
   /api/coupon-campaigns/{campaignId}/issues:
     post:
+      description: |-
+        The new coupons go to the waitlist first. The answer is `CAMPAIGN_NOT_OPEN` after the campaign's end.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `CAMPAIGN_NOT_FOUND`; 409 `CAMPAIGN_LIMIT_REACHED`, `CAMPAIGN_NOT_OPEN`, `REQUEST_IN_PROGRESS`; 422 `IDEMPOTENCY_KEY_REUSED`.
       operationId: campaignIssue
       parameters:
       - in: path
@@ -1289,8 +1809,22 @@ paths:
       summary: Add coupons to a campaign
       tags:
       - Campaign
+      x-problem-codes:
+      - 404 CAMPAIGN_NOT_FOUND
+      - 409 CAMPAIGN_LIMIT_REACHED
+      - 409 CAMPAIGN_NOT_OPEN
+      - 409 REQUEST_IN_PROGRESS
+      - 422 IDEMPOTENCY_KEY_REUSED
+      x-roles:
+      - ADMIN
   /api/coupon-campaigns/{campaignId}/resume:
     post:
+      description: |-
+        A campaign pauses by itself when Redis and PostgreSQL differ.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `CAMPAIGN_NOT_FOUND`.
       operationId: campaignResume
       parameters:
       - in: path
@@ -1311,8 +1845,18 @@ paths:
       summary: Resume a campaign that has paused
       tags:
       - Campaign
+      x-problem-codes:
+      - 404 CAMPAIGN_NOT_FOUND
+      x-roles:
+      - ADMIN
   /api/coupon-campaigns/{campaignId}/statistics:
     get:
+      description: |-
+        The answer has the counts `requests`, `admitted`, `waiting`, `duplicates` and `givenBack`, in total and for each second. Once the campaign has ended, `series` has only the last 90 days.
+
+        **Roles:** none; the call needs no token.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `CAMPAIGN_NOT_FOUND`.
       operationId: campaignReportStatistics
       parameters:
       - in: path
@@ -1334,8 +1878,15 @@ paths:
       summary: Get the statistics of a campaign
       tags:
       - CampaignReport
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
+      - 404 CAMPAIGN_NOT_FOUND
   /api/coupons:
     get:
+      description: |-
+        An order takes the code of one of these coupons as its `couponCode`.
+
+        **Roles:** `CUSTOMER`.
       operationId: ownCouponOwn
       parameters:
       - in: query
@@ -1374,8 +1925,16 @@ paths:
       summary: List the customer's coupons
       tags:
       - OwnCoupon
+      x-roles:
+      - CUSTOMER
   /api/coupons/{code}:
     delete:
+      description: |-
+        In a code, case and hyphens do not matter. The letters I and L are read as 1, and O as 0. A coupon cannot be given back while an order uses it. The answer is 429 if, within 10 minutes, one account has sent 10 wrong codes (including those in orders) or one IP address has sent 100.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 404 `COUPON_NOT_FOUND`; 409 `COUPON_IN_USE`.
       operationId: giveBackGiveBack
       parameters:
       - in: path
@@ -1391,8 +1950,17 @@ paths:
       summary: Give a coupon back
       tags:
       - GiveBack
+      x-problem-codes:
+      - 404 COUPON_NOT_FOUND
+      - 409 COUPON_IN_USE
+      x-roles:
+      - CUSTOMER
   /api/customer-groups:
     get:
+      description: |-
+        `consenting` counts the members who may be sent advertising.
+
+        **Roles:** `SUPPORT`, `ADMIN`.
       operationId: customerGroupCustomerGroups
       responses:
         "200":
@@ -1408,7 +1976,16 @@ paths:
       summary: List the groups of customers
       tags:
       - CustomerGroup
+      x-roles:
+      - SUPPORT
+      - ADMIN
     post:
+      description: |-
+        A name has up to 60 characters. It is taken even if another group has it in different upper and lower case.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 409 `GROUP_NAME_TAKEN`.
       operationId: customerGroupCreateGroup
       requestBody:
         content:
@@ -1428,8 +2005,18 @@ paths:
       summary: Create a group of customers
       tags:
       - CustomerGroup
+      x-problem-codes:
+      - 409 GROUP_NAME_TAKEN
+      x-roles:
+      - ADMIN
   /api/customer-groups/{id}:
     delete:
+      description: |-
+        The accounts of its members stay. A tier of a sale event whose group does not exist has no customers.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `NOT_FOUND`.
       operationId: customerGroupDeleteGroup
       parameters:
       - in: path
@@ -1446,7 +2033,17 @@ paths:
       summary: Delete a group of customers
       tags:
       - CustomerGroup
+      x-problem-codes:
+      - 404 NOT_FOUND
+      x-roles:
+      - ADMIN
     put:
+      description: |-
+        A name has up to 60 characters. It is taken even if another group has it in different upper and lower case.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `NOT_FOUND`; 409 `GROUP_NAME_TAKEN`.
       operationId: customerGroupRenameGroup
       parameters:
       - in: path
@@ -1469,8 +2066,19 @@ paths:
       summary: Rename a group of customers
       tags:
       - CustomerGroup
+      x-problem-codes:
+      - 404 NOT_FOUND
+      - 409 GROUP_NAME_TAKEN
+      x-roles:
+      - ADMIN
   /api/customer-groups/{id}/claim-links:
     post:
+      description: |-
+        The link is mailed to the group's unclaimed accounts that are not blocked. The call leaves out those with a valid link from staff (`invitedBefore`), and by default those who have refused advertising (`refusing`).
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `NOT_FOUND`.
       operationId: groupInvitationInviteGroup
       parameters:
       - in: path
@@ -1497,8 +2105,18 @@ paths:
       summary: Send a group the links that claim its imported accounts
       tags:
       - GroupInvitation
+      x-problem-codes:
+      - 404 NOT_FOUND
+      x-roles:
+      - ADMIN
   /api/customer-groups/{id}/members:
     get:
+      description: |-
+        The members are ordered by name.
+
+        **Roles:** `SUPPORT`, `ADMIN`.
+
+        **Problem codes:** 404 `NOT_FOUND`.
       operationId: customerGroupGroupMembers
       parameters:
       - in: path
@@ -1521,7 +2139,18 @@ paths:
       summary: List the customers in a group
       tags:
       - CustomerGroup
+      x-problem-codes:
+      - 404 NOT_FOUND
+      x-roles:
+      - SUPPORT
+      - ADMIN
     post:
+      description: |-
+        Each list has at most 1,000 ids, and unknown ids are ignored. A customer can be in 20 groups. The change appears in a member's access token after the next refresh.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `NOT_FOUND`; 409 `TOO_MANY_GROUPS`.
       operationId: customerGroupChangeGroupMembers
       parameters:
       - in: path
@@ -1544,8 +2173,17 @@ paths:
       summary: "Add customers to a group, or remove them"
       tags:
       - CustomerGroup
+      x-problem-codes:
+      - 404 NOT_FOUND
+      - 409 TOO_MANY_GROUPS
+      x-roles:
+      - ADMIN
   /api/customers:
     get:
+      description: |-
+        At most 20 customers are found by a part of the recipient's name, or by the phone number, of which the last 4 to 8 digits are compared. The answer is 503 while user-service is down.
+
+        **Roles:** `SUPPORT`, `ADMIN`.
       operationId: customerFind_1
       parameters:
       - in: query
@@ -1569,8 +2207,15 @@ paths:
       summary: Search for customers by the details of a delivery
       tags:
       - Customer
+      x-roles:
+      - SUPPORT
+      - ADMIN
   /api/customers/directory:
     get:
+      description: |-
+        `sort` is `NEWEST` by default. The answer is 503 while user-service is down.
+
+        **Roles:** `SUPPORT`, `ADMIN`.
       operationId: customerDirectoryCustomerDirectory
       parameters:
       - in: query
@@ -1640,8 +2285,15 @@ paths:
       summary: List the customers with what they have spent
       tags:
       - CustomerDirectory
+      x-roles:
+      - SUPPORT
+      - ADMIN
   /api/customers/{id}/claims:
     get:
+      description: |-
+        The coupons are listed without their codes.
+
+        **Roles:** `SUPPORT`, `ADMIN`.
       operationId: customerClaimsList
       parameters:
       - in: path
@@ -1664,8 +2316,17 @@ paths:
       summary: List a customer's coupons and places in their queues
       tags:
       - CustomerClaims
+      x-roles:
+      - SUPPORT
+      - ADMIN
   /api/customers/{id}/contact:
     get:
+      description: |-
+        The contact is kept only while a paid order has not arrived, a return is open, or a refund is open or can still fail.
+
+        **Roles:** `SUPPORT`, `ADMIN`.
+
+        **Problem codes:** 404 `NOT_FOUND`.
       operationId: customerContact
       parameters:
       - in: path
@@ -1686,8 +2347,17 @@ paths:
       summary: Get the contact of a customer who has deleted the account
       tags:
       - Customer
+      x-problem-codes:
+      - 404 NOT_FOUND
+      x-roles:
+      - SUPPORT
+      - ADMIN
   /api/customers/{id}/events:
     get:
+      description: |-
+        The answer has the last 20 sale events and allocations of the customer, with the shop's last three sale events. `result` is a refusal of an entry, `WAITING`, `LEFT` or `NOT_SERVED`, and in a ballot `LOT_ENTERED`, `LOT_WITHDRAWN` or `LOT_EXCLUDED`. The wines of one offer are added up. Refusals are listed once each, until 30 days after the event.
+
+        **Roles:** `SUPPORT`, `ADMIN`.
       operationId: customerEvents
       parameters:
       - in: path
@@ -1710,8 +2380,15 @@ paths:
       summary: List the sale events that a customer took part in
       tags:
       - Customer
+      x-roles:
+      - SUPPORT
+      - ADMIN
   /api/customers/{id}/orders:
     get:
+      description: |-
+        The newest order comes first.
+
+        **Roles:** `SUPPORT`, `ADMIN`.
       operationId: customerOrderList
       parameters:
       - in: path
@@ -1756,7 +2433,16 @@ paths:
       summary: List a customer's orders
       tags:
       - CustomerOrder
+      x-roles:
+      - SUPPORT
+      - ADMIN
     post:
+      description: |-
+        This works like `POST /api/orders`, but without `termsVersion`, `confirmedAge` and `Prefer`. The order belongs to the customer, names the member of staff in `placedBy`, and has the same time to pay as a served backorder. `EMAIL_NOT_CONFIRMED` and `ADULT_CHECK_REQUIRED` are about the customer.
+
+        **Roles:** `SUPPORT`, `ADMIN`.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `EMAIL_NOT_CONFIRMED`, `OWN_ORDER`; 404 `CUSTOMER_NOT_FOUND`; 409 `COUNTRY_NOT_SERVED`, `FULFILMENT_NOT_POSSIBLE`, `ORDERING_PAUSED`, `REQUEST_IN_PROGRESS`, `RESERVATION_LIMIT_REACHED`, `SHOP_CLOSED`, `UNPAID_LIMIT_REACHED`; 422 `IDEMPOTENCY_KEY_REUSED`; 503 `SELLING_STOPPED`.
       operationId: customerOrderPlace
       parameters:
       - in: path
@@ -1790,8 +2476,29 @@ paths:
       summary: Place an order for a customer who calls
       tags:
       - CustomerOrder
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
+      - 403 EMAIL_NOT_CONFIRMED
+      - 403 OWN_ORDER
+      - 404 CUSTOMER_NOT_FOUND
+      - 409 COUNTRY_NOT_SERVED
+      - 409 FULFILMENT_NOT_POSSIBLE
+      - 409 ORDERING_PAUSED
+      - 409 REQUEST_IN_PROGRESS
+      - 409 RESERVATION_LIMIT_REACHED
+      - 409 SHOP_CLOSED
+      - 409 UNPAID_LIMIT_REACHED
+      - 422 IDEMPOTENCY_KEY_REUSED
+      - 503 SELLING_STOPPED
+      x-roles:
+      - SUPPORT
+      - ADMIN
   /api/customers/{id}/spending:
     get:
+      description: |-
+        `spent` is what the customer has paid, less refunds and chargebacks. Test payments do not count once the shop is live.
+
+        **Roles:** `SUPPORT`, `ADMIN`.
       operationId: customerDirectoryCustomerSpending
       parameters:
       - in: path
@@ -1812,8 +2519,15 @@ paths:
       summary: Get what a customer has spent
       tags:
       - CustomerDirectory
+      x-roles:
+      - SUPPORT
+      - ADMIN
   /api/customers/{id}/unpaid-limit:
     delete:
+      description: |-
+        The customer's raised limit is removed.
+
+        **Roles:** `ADMIN`.
       operationId: customerReset
       parameters:
       - in: path
@@ -1830,7 +2544,13 @@ paths:
       summary: Apply the shop's limit of unpaid bottles to a customer again
       tags:
       - Customer
+      x-roles:
+      - ADMIN
     get:
+      description: |-
+        The limit applies to the bottles of all unpaid orders, and 0 means that there is none. Orders that staff place or grant may exceed it.
+
+        **Roles:** `SUPPORT`, `ADMIN`.
       operationId: customerFind
       parameters:
       - in: path
@@ -1851,7 +2571,16 @@ paths:
       summary: Get how many unpaid bottles a customer may have
       tags:
       - Customer
+      x-roles:
+      - SUPPORT
+      - ADMIN
     put:
+      description: |-
+        The new limit has to be above the shop's limit.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `CUSTOMER_NOT_FOUND`.
       operationId: customerRaise
       parameters:
       - in: path
@@ -1878,8 +2607,16 @@ paths:
       summary: Raise a customer's limit of unpaid bottles
       tags:
       - Customer
+      x-problem-codes:
+      - 404 CUSTOMER_NOT_FOUND
+      x-roles:
+      - ADMIN
   /api/databases:
     get:
+      description: |-
+        `rewind` is present while a database has lost the changes from between `lostAfter` and `noticedAt`, and no administrator has resolved that. From a data loss of orders, stock, coupons or sagas until the end of the first audit after it, a shipment, a readiness and a collection get `SHIPPING_STOPPED`, and the rows of a tracking file get that result. `differingClocks` lists `PostgreSQL` or `Redis` if its clock differs from the service's clock by more than 2 s.
+
+        **Roles:** `ADMIN`.
       operationId: databasesList
       responses:
         "200":
@@ -1890,11 +2627,20 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: "List the databases of all services, with data losses and differing clocks"
+      summary: "List the databases of all services, with data losses and differing\
+        \ clocks"
       tags:
       - Databases
+      x-roles:
+      - ADMIN
   /api/databases/{service}/rewinds/{id}/resolution:
     post:
+      description: |-
+        The selling that was stopped because of the data loss resumes within 3 s. The call can be repeated. The answer is 503 if the service does not answer.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `NOT_FOUND`.
       operationId: databasesResolve
       parameters:
       - in: path
@@ -1926,8 +2672,16 @@ paths:
       summary: Resolve the data loss of a database
       tags:
       - Databases
+      x-problem-codes:
+      - 404 NOT_FOUND
+      x-roles:
+      - ADMIN
   /api/dead-letters:
     get:
+      description: |-
+        The newest dead letter comes first. `q` is a key, a message's id, a type, or a part of the error or the payload. The payload is cut after 8,000 characters. `unavailable` lists the services that did not answer, and the answer is 503 if none answered.
+
+        **Roles:** `ADMIN`.
       operationId: deadLettersSearch
       parameters:
       - in: query
@@ -1985,8 +2739,16 @@ paths:
       summary: Search the dead letters of all services
       tags:
       - DeadLetters
+      x-roles:
+      - ADMIN
   /api/dead-letters/{id}/discard:
     post:
+      description: |-
+        The call can be repeated, and a redriven letter gets `WRONG_STATUS`. The answer is 503 if its service may be down.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `NOT_FOUND`; 409 `WRONG_STATUS`.
       operationId: deadLettersDiscard
       parameters:
       - in: path
@@ -2012,8 +2774,19 @@ paths:
       summary: Discard a dead letter
       tags:
       - DeadLetters
+      x-problem-codes:
+      - 404 NOT_FOUND
+      - 409 WRONG_STATUS
+      x-roles:
+      - ADMIN
   /api/dead-letters/{id}/redrive:
     post:
+      description: |-
+        The dead letter is then `REDRIVEN`, or still `WAITING` with the new `error` among its `actions`. Repeating a successful redrive has no effect, and a discarded letter gets `WRONG_STATUS`. The answer is 503 if its service may be down.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `NOT_FOUND`; 409 `WRONG_STATUS`.
       operationId: deadLettersRedrive
       parameters:
       - in: path
@@ -2033,8 +2806,17 @@ paths:
       summary: Handle a dead letter again
       tags:
       - DeadLetters
+      x-problem-codes:
+      - 404 NOT_FOUND
+      - 409 WRONG_STATUS
+      x-roles:
+      - ADMIN
   /api/direct-payments:
     get:
+      description: |-
+        These orders have an offline payment, and the oldest comes first. `state` is `AWAITED` (the order is `NOTPAYED`), `MISSING` (an entry that had paid the order was withdrawn) or `SURPLUS`.
+
+        **Roles:** `CELLAR`, `SUPPORT`, `ACCOUNTING`, `ADMIN`.
       operationId: moneyEntryList
       parameters:
       - in: query
@@ -2091,8 +2873,19 @@ paths:
       summary: "List the orders whose money is awaited, missing or to be given back"
       tags:
       - MoneyEntry
+      x-roles:
+      - CELLAR
+      - SUPPORT
+      - ACCOUNTING
+      - ADMIN
   /api/events:
     get:
+      description: |-
+        Allocations are not listed. `GET /api/events/{id}` explains the fields.
+
+        **Roles:** none; the call needs no token.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`.
       operationId: eventList
       parameters:
       - in: query
@@ -2132,7 +2925,26 @@ paths:
       summary: List the releases
       tags:
       - Event
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
     post:
+      description: |-
+        The event's units are set aside, and any that are `missing` are set aside as they come in. By default `perCustomer` is 1, `price` is the list price, and `waitingLine`, which gives the event a waitlist, is false.
+
+        - `tiers` open one after the other. A tier is for a grade or for a group, and the last tier is for all customers. A tier whose group does not exist has no customers. A tier can sell `quantity` units until the next one opens.
+        - `paymentWindow` is the time to pay for units from the waitlist or from an allocation request. It is an ISO 8601 duration of up to `P30D`, and the shop's default is `PT24H`. A window of an hour or more that would end between 22:00 and 9:00 ends at 9:00 instead.
+        - `waysToPay` narrows the shop's payment methods, unless that would leave a customer none.
+        - `safeguards` work against scripts. `lotteryWindow` is from `PT1S`, the default, to `PT10M`. `confirmedBefore` admits accounts whose address was confirmed or imported before that time, and `boughtBefore: true` admits customers who paid for an order before the event was planned, unless all of that money has gone back. If both are set, a customer has to meet only one of them. With `reviewed: true`, related orders get the hold `REVIEW`.
+
+        **Several wines.** An event of any kind takes 1 to 12 `items` in place of `productId`, `quantity` and `price`. They share its name, times, tiers, safeguards and payment methods. An item's `tiers` has one element for each tier of the event, and absent limits are those of the event. `minimumBottles`, up to 999, is the least that a customer has to order. A wine that lacks units does not hold up the others, and joins when it has them.
+
+        **A ballot** has `ballot`, and no tiers, waitlist, waiting room, pause or allocation requests. `startsAt` < `entriesUntil` ≤ `listClosesAt` < `drawAt` < `endsAt`, and entries last eight weeks at most. By default the list closes at `entriesUntil`, a person can win all wines, and the beacon is used if the shop has one. A beacon proves something only to entrants who see the list before `drawAt`, so leave at least an hour after `listClosesAt`. `usesBeacon` gets 400 if the server cannot verify a known round of the beacon.
+
+        **An allocation** has `kind: "ALLOCATION"`, and is for the customers on its list, who can order their shares until `endsAt`. No offer is sent until it has all units of a wine. Each customer gets one offer and one reminder, and the offers are sent again when a further wine has its bottles. They contain the `message` of up to 2,000 characters. `leftover.to` is `SALE` (the default), `RELEASE` or `STAFF`.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 409 `REQUEST_IN_PROGRESS`; 422 `IDEMPOTENCY_KEY_REUSED`.
       operationId: eventCreate
       parameters:
       - description: A repeated request with the same key has no second effect.
@@ -2145,6 +2957,14 @@ paths:
       requestBody:
         content:
           application/json:
+            example:
+              name: Merlot 2021
+              productId: 01a3f5c2-7b10-7c4e-9a31-5d2f8e6b1c07
+              quantity: 120
+              perCustomer: 2
+              waitingLine: true
+              startsAt: 2027-03-05T01:00:00Z
+              endsAt: 2027-03-06T01:00:00Z
             schema:
               $ref: "#/components/schemas/NewEvent"
         required: true
@@ -2160,8 +2980,19 @@ paths:
       summary: "Plan a release, an allocation or a ballot"
       tags:
       - Event
+      x-problem-codes:
+      - 409 REQUEST_IN_PROGRESS
+      - 422 IDEMPOTENCY_KEY_REUSED
+      x-roles:
+      - ADMIN
   /api/events/receipt-keys:
     get:
+      description: |-
+        The answer is a JWK set.
+
+        **Roles:** none; the call needs no token.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`.
       operationId: eventReportReceiptKeys
       responses:
         "200":
@@ -2177,8 +3008,20 @@ paths:
       summary: Get the public keys of the receipts of entries
       tags:
       - EventReport
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
   /api/events/{id}:
     delete:
+      description: |-
+        The event is closed, can no longer be listed or found, and returns its units to the stock. The open offers of an allocation are withdrawn by mail.
+
+        - `EVENT_HAS_CUSTOMERS` means that a customer was ever admitted or on the waitlist, or that an allocation ever had an order.
+        - `EVENT_IS_HEIR` means that the event is the target release of an allocation's `leftover`.
+        - `EVENT_STILL_OPEN` is the answer from the moment at which the event has its units, which is at the earliest 5 s before its start, until shortly after it was closed.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `EVENT_NOT_FOUND`; 409 `EVENT_HAS_CUSTOMERS`, `EVENT_IS_HEIR`, `EVENT_STILL_OPEN`.
       operationId: eventDelete
       parameters:
       - in: path
@@ -2195,7 +3038,27 @@ paths:
       summary: Delete a sale event that no customer took part in
       tags:
       - Event
+      x-problem-codes:
+      - 403 CONFLICT_OF_INTEREST
+      - 404 EVENT_NOT_FOUND
+      - 409 EVENT_HAS_CUSTOMERS
+      - 409 EVENT_IS_HEIR
+      - 409 EVENT_STILL_OPEN
+      x-roles:
+      - ADMIN
     get:
+      description: |-
+        `price` is null until it is known. `unpaid` counts the units of an open event that become available again unless they are paid for, and `now` is the server's time. `lotteryHash` is the hash of the secret of the lottery before the start.
+
+        A `SCHEDULED` event has the `reason` `NOT_ENOUGH_STOCK` if it has only `available` units, and it does not open until the `missing` ones have come in. The `reason` of a `PAUSED` event is `OPERATOR` or `DRIFT`.
+
+        `items` has each wine. The same fields on top are those of the first wine, with two exceptions: `status` is the first of `PAUSED`, `OPEN`, `SOLD_OUT`, `SCHEDULED` and `CLOSED` that an item has, and `calledOff` is present only if all wines were cancelled.
+
+        A ballot has `ballot`, whose large counts can be 5 s old, and whose `listReceipt` is the signed `listHash`. Its `status` is `OPEN` from `startsAt` to `endsAt`; until then, bottles that come back go to the next lots. `endsAt` moves if the draw has not happened by then, and by closed days after the draw.
+
+        **Roles:** none; the call needs no token.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `EVENT_NOT_FOUND`.
       operationId: eventOne
       parameters:
       - in: path
@@ -2217,7 +3080,25 @@ paths:
       summary: Get a sale event
       tags:
       - Event
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
+      - 404 EVENT_NOT_FOUND
     patch:
+      description: |-
+        Every field can change until 5 s before the start, or before the lottery opens if the event has a lottery window that is longer than the default. After that only `endsAt`, `paymentWindow` and `waysToPay` can change, and `quantity` can grow or fall. Added units go to the waitlist first, and removed ones go back to the stock. `null` empties `price`, `paymentWindow`, `arrivalsPerSecond`, `tiers`, `safeguards` and `waysToPay`. `ballot` is replaced as a whole.
+
+        - `WRONG_STATUS` has `eventStatus`.
+        - `NOT_ENOUGH_STOCK` has the largest possible quantity as `available`. Raising `quantity` can also get 503 after 2 s; repeat the request then.
+        - `UNITS_PROMISED` has the lowest possible quantity as `promised`.
+        - `TERMS_PROMISED` names the field as `term`. From the first entry to a ballot on, and while customers of a release wait for its draw or on its waitlist, a change must not shorten `paymentWindow`, bring `endsAt` forward, take a payment method from any customer, or lower `quantity`.
+
+        **Several wines.** The quantity, the price and the limits are those of the wine in `productId`, or else of the first one. `items` replaces all wines, which can be added, removed or reordered until the first of them has its allotment. One of several wines that is to get the rest of an allocation cannot leave or become the first (`EVENT_IS_HEIR`). An allocation's list has to be empty before another of its wines becomes the first. A change that one wine refuses changes none. But if several open wines ask for more units, those that get them keep them, even if the answer is `NOT_ENOUGH_STOCK`.
+
+        **An allocation** cannot change its wine and price once it has its units, and `quantity` cannot fall below the sum of the shares and the units that staff have given by hand. Once it is open, `endsAt` can only be moved later. After `NOT_ENOUGH_STOCK`, its other fields have still been changed.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `EVENT_NOT_FOUND`; 409 `EVENT_IS_HEIR`, `NOT_ENOUGH_STOCK`, `OVER_ALLOCATED`, `TERMS_PROMISED`, `UNITS_PROMISED`, `WRONG_STATUS`.
       operationId: eventChange
       parameters:
       - in: path
@@ -2250,8 +3131,25 @@ paths:
       summary: Change a sale event
       tags:
       - Event
+      x-problem-codes:
+      - 403 CONFLICT_OF_INTEREST
+      - 404 EVENT_NOT_FOUND
+      - 409 EVENT_IS_HEIR
+      - 409 NOT_ENOUGH_STOCK
+      - 409 OVER_ALLOCATED
+      - 409 TERMS_PROMISED
+      - 409 UNITS_PROMISED
+      - 409 WRONG_STATUS
+      x-roles:
+      - ADMIN
   /api/events/{id}/admissions:
     get:
+      description: |-
+        The answer is `WRONG_STATUS` until a release is closed, or until the result of a ballot is published. `docs/admission-log.md` describes the file. That of a ballot has an `ETag`.
+
+        **Roles:** none; the call needs no token.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `EVENT_NOT_FOUND`; 409 `WRONG_STATUS`.
       operationId: eventReportAdmissions
       parameters:
       - in: path
@@ -2274,8 +3172,18 @@ paths:
       summary: Download the admission log of a release
       tags:
       - EventReport
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
+      - 404 EVENT_NOT_FOUND
+      - 409 WRONG_STATUS
   /api/events/{id}/allocations:
     get:
+      description: |-
+        With several wines, each row also has `items`, and `productId` chooses the wine on top. The file repeats its columns for each further wine as `quantity2`, `taken2` and so on, and can be uploaded again. The answer is 503 while user-service is down.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `EVENT_NOT_FOUND`.
       operationId: listDownload
       parameters:
       - in: path
@@ -2304,7 +3212,21 @@ paths:
       summary: Get the list of an allocation
       tags:
       - List
+      x-problem-codes:
+      - 404 EVENT_NOT_FOUND
+      x-roles:
+      - ADMIN
     put:
+      description: |-
+        The list has at most 5,000 rows, and is stored as a whole or not at all. A customer with the quantity 0 can only make an allocation request. Customers whose quantity changes are told. Customers who are left out keep their orders, lose their request and cannot order more; those with an order get no mail. With several wines, each row has `quantities` in place of `quantity`, in the order of `items`. The numbers of a cancelled wine are ignored.
+
+        The answer is 400 with the `row` of each error if an address is not the confirmed address of a member or is repeated, or if a quantity is less than the customer has already taken. `OVER_ALLOCATED` has `available` and `productId`. The answer is `WRONG_STATUS` after the end, and 503 while user-service is down.
+
+        Send a long list as a file, because as JSON it may exceed 256 KB. A file has one row for each customer, and the fields `email`, `quantity`, `quantity2` and so on. Every wine needs a column, and an empty cell means 0. Unless the columns are chosen, the address is in the column that contains `@`, and the quantity in the column headed `quantity`, `bottles` or `수량`, or by the title of a wine that has its units. If the file has no titles, and only then, the quantity is taken from its only column of whole numbers, and the numbers of several wines follow the address in the order of `items`. A row may also have an address and a quantity in one cell, with a blank between them.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `EVENT_NOT_FOUND`; 409 `OVER_ALLOCATED`, `WRONG_STATUS`.
       operationId: listReplace
       parameters:
       - in: path
@@ -2360,8 +3282,21 @@ paths:
       summary: Replace the list of an allocation
       tags:
       - List
+      x-problem-codes:
+      - 403 CONFLICT_OF_INTEREST
+      - 404 EVENT_NOT_FOUND
+      - 409 OVER_ALLOCATED
+      - 409 WRONG_STATUS
+      x-roles:
+      - ADMIN
   /api/events/{id}/allocations/columns:
     post:
+      description: |-
+        The call changes nothing, and answers how the file would be read.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `EVENT_NOT_FOUND`.
       operationId: listColumns
       parameters:
       - in: path
@@ -2410,8 +3345,19 @@ paths:
       summary: Show the columns of a file for an allocation
       tags:
       - List
+      x-problem-codes:
+      - 403 CONFLICT_OF_INTEREST
+      - 404 EVENT_NOT_FOUND
+      x-roles:
+      - ADMIN
   /api/events/{id}/allocations/grants:
     post:
+      description: |-
+        The call places an order from the units that belong to no share and no order. The answer is `ADULT_CHECK_REQUIRED` if the customer has not passed the age check. With several wines, the call is about the one in `productId`, or else about the first.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `CONFLICT_OF_INTEREST`; 404 `EVENT_NOT_FOUND`; 409 `OVER_ALLOCATED`, `REQUEST_IN_PROGRESS`, `SHOP_CLOSED`, `WRONG_STATUS`; 422 `IDEMPOTENCY_KEY_REUSED`; 503 `SELLING_STOPPED`.
       operationId: listGive
       parameters:
       - in: path
@@ -2451,8 +3397,26 @@ paths:
       summary: Give a customer bottles of an allocation
       tags:
       - List
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
+      - 403 CONFLICT_OF_INTEREST
+      - 404 EVENT_NOT_FOUND
+      - 409 OVER_ALLOCATED
+      - 409 REQUEST_IN_PROGRESS
+      - 409 SHOP_CLOSED
+      - 409 WRONG_STATUS
+      - 422 IDEMPOTENCY_KEY_REUSED
+      - 503 SELLING_STOPPED
+      x-roles:
+      - ADMIN
   /api/events/{id}/allocations/log:
     get:
+      description: |-
+        The newest entry comes first. With several wines, the call is about the one in `productId`, or else about the first.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `EVENT_NOT_FOUND`.
       operationId: listLog
       parameters:
       - in: path
@@ -2503,8 +3467,18 @@ paths:
       summary: List what has happened in an allocation
       tags:
       - List
+      x-problem-codes:
+      - 404 EVENT_NOT_FOUND
+      x-roles:
+      - ADMIN
   /api/events/{id}/allocations/preview:
     post:
+      description: |-
+        The body is a file, as in `PUT /api/events/{id}/allocations`. Each row of the answer has its customer or its `fault`, and with several wines also `quantities`.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `EVENT_NOT_FOUND`.
       operationId: listPreview
       parameters:
       - in: path
@@ -2553,8 +3527,19 @@ paths:
       summary: Check a list for an allocation without saving it
       tags:
       - List
+      x-problem-codes:
+      - 403 CONFLICT_OF_INTEREST
+      - 404 EVENT_NOT_FOUND
+      x-roles:
+      - ADMIN
   /api/events/{id}/allocations/suggestion:
     get:
+      description: |-
+        The units are shared in proportion to what each customer has paid in the last `months` (24 by default), less refunds and chargebacks, by the Sainte-Laguë method. `perCustomer` is 6 by default. With several wines, each row also has `quantities`, and `productId` chooses the wine on top.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `EVENT_NOT_FOUND`.
       operationId: listSuggest
       parameters:
       - in: path
@@ -2599,8 +3584,18 @@ paths:
       summary: Suggest a list from what customers have bought
       tags:
       - List
+      x-problem-codes:
+      - 404 EVENT_NOT_FOUND
+      x-roles:
+      - ADMIN
   /api/events/{id}/audit:
     get:
+      description: |-
+        The answer has the same counts from both, and their `drift`. With several wines, the call is about the one in `productId`, or else about the first.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `EVENT_NOT_FOUND`; 409 `WRONG_STATUS`.
       operationId: eventReportAudit
       parameters:
       - in: path
@@ -2627,8 +3622,19 @@ paths:
       summary: Compare a release in Redis and in the database
       tags:
       - EventReport
+      x-problem-codes:
+      - 404 EVENT_NOT_FOUND
+      - 409 WRONG_STATUS
+      x-roles:
+      - ADMIN
   /api/events/{id}/cancellation:
     get:
+      description: |-
+        The answer is that of the `POST`, or `EVENT_NOT_FOUND` if the event was not cancelled.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `EVENT_NOT_FOUND`.
       operationId: callOffProgress
       parameters:
       - in: path
@@ -2655,7 +3661,19 @@ paths:
       summary: Get the progress of calling a sale event off
       tags:
       - CallOff
+      x-problem-codes:
+      - 404 EVENT_NOT_FOUND
+      x-roles:
+      - ADMIN
     post:
+      description: |-
+        The call works in any status, and can be repeated. The event is closed, and its orders are cancelled and refunded. Orders that were already shipped or collected are not cancelled, and are listed in `sent`. All customers who were admitted, are on the waitlist, or have a lot or an offer get one mail with the `message`, which the event shows as `calledOff`. An allocation grants no requests, and all its units go on sale, whatever its `leftover` was.
+
+        With `productId`, only that wine is cancelled. Its lines leave the orders and are refunded, and its customers get a mail. The other lines stay, unless an unpaid rest would cost too little to be paid. `cancelled` counts the orders that have lost the wine. A release ends when its last open wine is cancelled.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `EVENT_NOT_FOUND`; 409 `WRONG_STATUS`.
       operationId: callOffCallOff
       parameters:
       - in: path
@@ -2688,8 +3706,22 @@ paths:
       summary: "Call a sale event off, and refund its orders"
       tags:
       - CallOff
+      x-problem-codes:
+      - 403 CONFLICT_OF_INTEREST
+      - 404 EVENT_NOT_FOUND
+      - 409 WRONG_STATUS
+      x-roles:
+      - ADMIN
   /api/events/{id}/close:
     post:
+      description: |-
+        The call also succeeds if nothing changes. For an allocation, it ends the time in which customers can order their shares.
+
+        The answer is `TERMS_PROMISED` while lots wait: those of a release with a longer `lotteryWindow` than the default, or those of a drawn ballot that wait for units that may come back. Before its draw, a ballot with entrants gets `WRONG_STATUS`. Cancel such an event instead, which tells its entrants.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `EVENT_NOT_FOUND`; 409 `TERMS_PROMISED`, `WRONG_STATUS`.
       operationId: eventClose
       parameters:
       - in: path
@@ -2710,8 +3742,21 @@ paths:
       summary: Close a sale event
       tags:
       - Event
+      x-problem-codes:
+      - 403 CONFLICT_OF_INTEREST
+      - 404 EVENT_NOT_FOUND
+      - 409 TERMS_PROMISED
+      - 409 WRONG_STATUS
+      x-roles:
+      - ADMIN
   /api/events/{id}/entries:
     get:
+      description: |-
+        The newest answer comes first, and a repeated refusal is listed once. The entries are kept for 30 days after the event.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `EVENT_NOT_FOUND`.
       operationId: eventReportEntries
       parameters:
       - in: path
@@ -2769,7 +3814,41 @@ paths:
       summary: List what the customers of a release were told
       tags:
       - EventReport
+      x-problem-codes:
+      - 404 EVENT_NOT_FOUND
+      x-roles:
+      - ADMIN
     post:
+      description: |-
+        An entry to a release gets one of these outcomes:
+
+        - 201 `ADMITTED`, with `Location`: the customer has the order `orderId`. `number` is the place among the admitted customers, counted from 1. If the order ends unpaid, its customer may enter again.
+        - 202 `WAITING`: the customer is on the waitlist at `position`. Each returned unit goes to the first customer on it, who gets a mail and has the `paymentWindow` to pay.
+        - 202 `QUEUED`, with `Retry-After`: the customer is in the waiting room. Repeat the request after `retryAfter` seconds, with the `ticket` in the header `Queue-Ticket`.
+        - 202 `IN_LOTTERY`, only with a `lotteryWindow` of more than a second: repeat the request at `drawAt`, with the same `Idempotency-Key`, to get its result. A lot that loses gets `WAITING`, also if the event has no `waitingLine`. It gets `SOLD_OUT` if it asks for more than can come back, and `IN_LOTTERY` again if the next tier's lottery is already open.
+
+        With `acceptsFewer: true`, the customer gets the units that are free at their turn if these are fewer than `quantity`, also in a lottery or from the waitlist. Otherwise they get all or none. A request with the same `Idempotency-Key` gets the same place until the event ends.
+
+        - `INVALID_REQUEST` is also the answer for more units than `perCustomer`, and for a body of several kilobytes.
+        - `INVALID_TICKET` means that the ticket is forged, belongs to another customer or is used up.
+        - `INELIGIBLE` means that this customer can never enter this event.
+        - `CONFLICT_OF_INTEREST` is the answer for a member of staff who has decided about the event.
+        - `EVENT_NOT_OPEN` is the answer before the `startsAt` that applies to this customer, which the problem includes, and while the event is paused.
+        - `ALREADY_ENTERED` has the `orderId` of the customer's unpaid order, or of the last paid one if another entry would exceed `perCustomer`.
+        - `IDEMPOTENCY_KEY_REUSED` means that the key was used with another `quantity` or `acceptsFewer`.
+        - `SERVICE_UNAVAILABLE` means that Redis is down, or that an earlier request of this customer is in progress.
+
+        **Several wines.** The entry takes `items` in place of `quantity`, which is for the first wine, and gives one admission and one order. Without `acceptsFewer`, the customer gets all wines in full or `SOLD_OUT`, and only an entry for one wine can join a waitlist. With it, the customer gets what is left of each wine, and joins the waitlist of each wine of which nothing is left; a request that repeats the key of an admission and adds a wine then gets that admission again. A wine that is cancelled or still lacks its units counts as sold out, and has no waitlist. Each place that a waitlist serves is an order of its own. In the `items` of the answer, `quantity` is what was admitted or what a lot asks for, and 0 for a wine that only has a `position`. The `position` on top is the best one.
+
+        `BELOW_MINIMUM` has the `minimumBottles` that this customer has to order now: those of the event, or all that the customer has bought and could still get if that is less. The bottles in other customers' unpaid orders could come back, so they do not lower it. Only the bottles that the entry would get at once count towards it. A lot is checked when it is taken, and a place on a waitlist has no minimum.
+
+        **A ballot** answers 202 `IN_LOTTERY`. The entry replaces the customer's earlier one, and its receipt is mailed unless nothing has changed. The answer is `EVENT_NOT_OPEN` also for a wine that lacks its bottles, and `EVENT_CLOSED` after `entriesUntil` and for a wine that was cancelled.
+
+        **An allocation** answers 201 `ADMITTED` with one order for all requested units, or for none; `acceptsFewer` has no effect. The customer can take units again that an order has given back. The answer is 400 for a wine that is not on offer or for more units than are left of the share, `INELIGIBLE` without a share, and `ALREADY_ENTERED` while an order is unpaid or when the whole share is taken. `minimumBottles` is at most the sum of the customer's shares, and applies to each order, also to a second one.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 400 `INVALID_TICKET`; 403 `ADULT_CHECK_REQUIRED`, `CONFLICT_OF_INTEREST`, `EMAIL_NOT_CONFIRMED`, `INELIGIBLE`; 404 `EVENT_NOT_FOUND`; 409 `ALREADY_ENTERED`, `BELOW_MINIMUM`, `EVENT_CLOSED`, `EVENT_NOT_OPEN`, `REQUEST_IN_PROGRESS`, `SHOP_CLOSED`, `SHOP_NOT_OPEN`, `SOLD_OUT`, `WRONG_STATUS`; 422 `IDEMPOTENCY_KEY_REUSED`; 503 `SELLING_STOPPED`.
       operationId: entryEnter
       parameters:
       - in: path
@@ -2793,18 +3872,29 @@ paths:
       requestBody:
         content:
           application/json:
+            example:
+              quantity: 2
+              acceptsFewer: true
             schema:
               $ref: "#/components/schemas/NewEntry"
       responses:
         "201":
           content:
             application/json:
+              example:
+                outcome: ADMITTED
+                orderId: 01a3f5c4-02d8-7f19-b6c2-3e9a41d07f55
+                number: 17
+                receipt: SIGNED-RECEIPT
               schema:
                 $ref: "#/components/schemas/EntryView"
           description: ADMITTED
         "202":
           content:
             application/json:
+              example:
+                outcome: WAITING
+                position: 4
               schema:
                 $ref: "#/components/schemas/EntryView"
           description: "WAITING, QUEUED or IN_LOTTERY"
@@ -2813,8 +3903,34 @@ paths:
       summary: Enter a sale event
       tags:
       - Entry
+      x-problem-codes:
+      - 400 INVALID_TICKET
+      - 403 ADULT_CHECK_REQUIRED
+      - 403 CONFLICT_OF_INTEREST
+      - 403 EMAIL_NOT_CONFIRMED
+      - 403 INELIGIBLE
+      - 404 EVENT_NOT_FOUND
+      - 409 ALREADY_ENTERED
+      - 409 BELOW_MINIMUM
+      - 409 EVENT_CLOSED
+      - 409 EVENT_NOT_OPEN
+      - 409 REQUEST_IN_PROGRESS
+      - 409 SHOP_CLOSED
+      - 409 SHOP_NOT_OPEN
+      - 409 SOLD_OUT
+      - 409 WRONG_STATUS
+      - 422 IDEMPOTENCY_KEY_REUSED
+      - 503 SELLING_STOPPED
+      x-roles:
+      - CUSTOMER
   /api/events/{id}/entries/me:
     delete:
+      description: |-
+        With `productId`, the call concerns only that wine. The entry to a ballot can be withdrawn until `entriesUntil`, and a mail confirms that. In an allocation the call declines the offer: the customer then gets no reminder, but keeps the share until the end.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `INELIGIBLE`; 404 `EVENT_NOT_FOUND`, `NOT_IN_QUEUE`; 409 `EVENT_CLOSED`, `EVENT_NOT_OPEN`.
       operationId: entryLeave
       parameters:
       - in: path
@@ -2837,7 +3953,24 @@ paths:
       summary: "Leave the queue, the waiting room or the lottery of a sale event"
       tags:
       - Entry
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
+      - 403 INELIGIBLE
+      - 404 EVENT_NOT_FOUND
+      - 404 NOT_IN_QUEUE
+      - 409 EVENT_CLOSED
+      - 409 EVENT_NOT_OPEN
+      x-roles:
+      - CUSTOMER
     get:
+      description: |-
+        Without an entry, the answer is `ENTRY_NOT_FOUND`, or 204 with `optional=true`. In a release of several wines it shows the latest unpaid order, or else the latest paid one, and changes of a position are not pushed. In an allocation it shows the customer's last order that has not ended.
+
+        After the draw of a ballot, the outcome is `ADMITTED` with the newest `orderId`, or `WAITING` without a win so far. Each item then has its `place`, and in `won` the units with which its `orderId` was placed. `lost` counts further units of its published win that the shop no longer has. `excluded` is true while staff have excluded the entry, and `exclusionReason` has their words until the ballot has ended.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `ENTRY_NOT_FOUND`, `EVENT_NOT_FOUND`.
       operationId: entryMine
       parameters:
       - in: path
@@ -2866,8 +3999,20 @@ paths:
       summary: Get the customer's entry in a sale event
       tags:
       - Entry
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
+      - 404 ENTRY_NOT_FOUND
+      - 404 EVENT_NOT_FOUND
+      x-roles:
+      - CUSTOMER
   /api/events/{id}/exclusions/{customerId}:
     delete:
+      description: |-
+        The customer is told. The answer is `WRONG_STATUS` from `listClosesAt` on.
+
+        **Roles:** `SUPPORT`, `ADMIN`.
+
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `ENTRY_NOT_FOUND`, `EVENT_NOT_FOUND`; 409 `WRONG_STATUS`.
       operationId: eventReadmit
       parameters:
       - in: path
@@ -2890,7 +4035,21 @@ paths:
       summary: Take the exclusion of an entry back
       tags:
       - Event
+      x-problem-codes:
+      - 403 CONFLICT_OF_INTEREST
+      - 404 ENTRY_NOT_FOUND
+      - 404 EVENT_NOT_FOUND
+      - 409 WRONG_STATUS
+      x-roles:
+      - SUPPORT
+      - ADMIN
     put:
+      description: |-
+        The `reason` is mailed to the customer. An exclusion stays if the customer withdraws and enters again. The answer is `WRONG_STATUS` from `exclusionsUntil` on. That is halfway between `entriesUntil` and `listClosesAt`, and at least an hour before `listClosesAt`, so that the customer can object.
+
+        **Roles:** `SUPPORT`, `ADMIN`.
+
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `ENTRY_NOT_FOUND`, `EVENT_NOT_FOUND`; 409 `WRONG_STATUS`.
       operationId: eventExclude
       parameters:
       - in: path
@@ -2918,8 +4077,22 @@ paths:
       summary: Exclude an entry from a ballot
       tags:
       - Event
+      x-problem-codes:
+      - 403 CONFLICT_OF_INTEREST
+      - 404 ENTRY_NOT_FOUND
+      - 404 EVENT_NOT_FOUND
+      - 409 WRONG_STATUS
+      x-roles:
+      - SUPPORT
+      - ADMIN
   /api/events/{id}/holders:
     get:
+      description: |-
+        They are ordered by `number`. With several wines, the call is about the one in `productId`, or else about the first.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `EVENT_NOT_FOUND`.
       operationId: eventReportHolders
       parameters:
       - in: path
@@ -2970,8 +4143,18 @@ paths:
       summary: List the customers whose bottles are set aside and not paid for
       tags:
       - EventReport
+      x-problem-codes:
+      - 404 EVENT_NOT_FOUND
+      x-roles:
+      - ADMIN
   /api/events/{id}/lots:
     get:
+      description: |-
+        The answer is `WRONG_STATUS` until a release is closed, or until the list of a ballot is published. `docs/admission-log.md` describes the file. That of a ballot has an `ETag`.
+
+        **Roles:** none; the call needs no token.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `EVENT_NOT_FOUND`; 409 `WRONG_STATUS`.
       operationId: eventReportLots
       parameters:
       - in: path
@@ -2994,8 +4177,18 @@ paths:
       summary: Download the log of the lots of a release
       tags:
       - EventReport
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
+      - 404 EVENT_NOT_FOUND
+      - 409 WRONG_STATUS
   /api/events/{id}/lots/me:
     get:
+      description: |-
+        This is the receipt of the customer's last lot, also after the draw. `docs/admission-log.md` describes it.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `ENTRY_NOT_FOUND`, `EVENT_NOT_FOUND`.
       operationId: eventReportLotReceipt
       parameters:
       - in: path
@@ -3016,8 +4209,20 @@ paths:
       summary: Get the signed receipt of the customer's lot
       tags:
       - EventReport
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
+      - 404 ENTRY_NOT_FOUND
+      - 404 EVENT_NOT_FOUND
+      x-roles:
+      - CUSTOMER
   /api/events/{id}/open:
     post:
+      description: |-
+        The call also succeeds if the event is already open. An allocation sends its offers. `NOT_ENOUGH_STOCK` has `available`, and is the answer only if no wine could open. `WRONG_STATUS` has `eventStatus`, and is also the answer while a lottery with a longer window than the default is open. The answer is 503 if product-service has not answered within 8 s; the event then opens when its answer arrives.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `EVENT_NOT_FOUND`; 409 `NOT_ENOUGH_STOCK`, `WRONG_STATUS`.
       operationId: eventOpen
       parameters:
       - in: path
@@ -3038,8 +4243,21 @@ paths:
       summary: Open a sale event now
       tags:
       - Event
+      x-problem-codes:
+      - 403 CONFLICT_OF_INTEREST
+      - 404 EVENT_NOT_FOUND
+      - 409 NOT_ENOUGH_STOCK
+      - 409 WRONG_STATUS
+      x-roles:
+      - ADMIN
   /api/events/{id}/outcomes:
     get:
+      description: |-
+        The answer is `WRONG_STATUS` until the result is published, and if version 1.0.0 has closed the list. Another kind of event is not found. `docs/admission-log.md` describes the file. That of a ballot has an `ETag`.
+
+        **Roles:** none; the call needs no token.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `EVENT_NOT_FOUND`; 409 `WRONG_STATUS`.
       operationId: eventReportOutcomes
       parameters:
       - in: path
@@ -3062,8 +4280,18 @@ paths:
       summary: Download what became of each bottle of a ballot
       tags:
       - EventReport
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
+      - 404 EVENT_NOT_FOUND
+      - 409 WRONG_STATUS
   /api/events/{id}/pause:
     post:
+      description: |-
+        Only an open release can be paused. The call also succeeds if nothing changes.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `EVENT_NOT_FOUND`; 409 `WRONG_STATUS`.
       operationId: eventPause
       parameters:
       - in: path
@@ -3084,8 +4312,20 @@ paths:
       summary: Pause a release
       tags:
       - Event
+      x-problem-codes:
+      - 403 CONFLICT_OF_INTEREST
+      - 404 EVENT_NOT_FOUND
+      - 409 WRONG_STATUS
+      x-roles:
+      - ADMIN
   /api/events/{id}/related-entries:
     get:
+      description: |-
+        These are the entries that share a `MAILBOX`, or whose customers' orders share a `PHONE`, `ADDRESS` or `CARD`, and all excluded entries. The largest `group` comes first, and may continue on the next page. Each call compares all entries, so do not poll it. The answer is 404 if the event is no ballot, and 503 while user-service is down.
+
+        **Roles:** `SUPPORT`, `ADMIN`.
+
+        **Problem codes:** 404 `EVENT_NOT_FOUND`.
       operationId: relatedEntryList
       parameters:
       - in: path
@@ -3130,8 +4370,19 @@ paths:
       summary: List the related entries of a ballot
       tags:
       - RelatedEntry
+      x-problem-codes:
+      - 404 EVENT_NOT_FOUND
+      x-roles:
+      - SUPPORT
+      - ADMIN
   /api/events/{id}/reminder:
     delete:
+      description: |-
+        The call also succeeds if there was no reminder.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`.
       operationId: releaseReminderCancel
       parameters:
       - in: path
@@ -3148,7 +4399,17 @@ paths:
       summary: Cancel the reminder of a release
       tags:
       - ReleaseReminder
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
+      x-roles:
+      - CUSTOMER
     put:
+      description: |-
+        The caller gets one mail about 15 minutes before the release opens to them, or before its lottery begins, and one after each change of that time. An allocation is not found. The answer is `RELEASE_NOT_PLANNED` if the release has opened to all or is over.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `EVENT_NOT_FOUND`; 409 `RELEASE_NOT_PLANNED`.
       operationId: releaseReminderRequest
       parameters:
       - in: path
@@ -3165,8 +4426,20 @@ paths:
       summary: Ask for a mail shortly before a release opens
       tags:
       - ReleaseReminder
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
+      - 404 EVENT_NOT_FOUND
+      - 409 RELEASE_NOT_PLANNED
+      x-roles:
+      - CUSTOMER
   /api/events/{id}/resume:
     post:
+      description: |-
+        Only an open release can be resumed. The call also succeeds if nothing changes.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `EVENT_NOT_FOUND`; 409 `WRONG_STATUS`.
       operationId: eventResume
       parameters:
       - in: path
@@ -3187,8 +4460,20 @@ paths:
       summary: Resume a release
       tags:
       - Event
+      x-problem-codes:
+      - 403 CONFLICT_OF_INTEREST
+      - 404 EVENT_NOT_FOUND
+      - 409 WRONG_STATUS
+      x-roles:
+      - ADMIN
   /api/events/{id}/reviews:
     get:
+      description: |-
+        A group has paid orders of different customers that share a `MAILBOX`, `PHONE`, `ADDRESS` or `CARD`. Groups with an order on hold come first. The answer is 503 while user-service is down.
+
+        **Roles:** `SUPPORT`, `ADMIN`.
+
+        **Problem codes:** 404 `EVENT_NOT_FOUND`.
       operationId: reviewGroups
       parameters:
       - in: path
@@ -3211,8 +4496,19 @@ paths:
       summary: List the groups of related orders of a release
       tags:
       - Review
+      x-problem-codes:
+      - 404 EVENT_NOT_FOUND
+      x-roles:
+      - SUPPORT
+      - ADMIN
   /api/events/{id}/statistics:
     get:
+      description: |-
+        The counts are those of the whole release. Each item of `series` covers one second, and leaves out the counts that are 0. Once the sale has ended, `series` has only the last 90 days.
+
+        **Roles:** none; the call needs no token.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `EVENT_NOT_FOUND`.
       operationId: eventReportStatistics
       parameters:
       - in: path
@@ -3234,8 +4530,17 @@ paths:
       summary: Get the statistics of a release
       tags:
       - EventReport
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
+      - 404 EVENT_NOT_FOUND
   /api/events/{id}/winners:
     get:
+      description: |-
+        These are the lots that have got an order, in the draw or later, wine by wine in the order of their places.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `EVENT_NOT_FOUND`.
       operationId: eventReportWinners
       parameters:
       - in: path
@@ -3280,8 +4585,18 @@ paths:
       summary: List the winners of a ballot
       tags:
       - EventReport
+      x-problem-codes:
+      - 404 EVENT_NOT_FOUND
+      x-roles:
+      - ADMIN
   /api/events/{id}/wishes:
     get:
+      description: |-
+        The oldest open allocation request comes first. With several wines, the call is about the one in `productId`, or else about the first.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `EVENT_NOT_FOUND`.
       operationId: wishAll
       parameters:
       - in: path
@@ -3332,8 +4647,18 @@ paths:
       summary: List the wishes for more bottles of a sale event
       tags:
       - Wish
+      x-problem-codes:
+      - 404 EVENT_NOT_FOUND
+      x-roles:
+      - ADMIN
   /api/events/{id}/wishes/me:
     delete:
+      description: |-
+        A granted allocation request cannot be withdrawn. With several wines, the call is about the one in `productId`, or else about the first.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `INELIGIBLE`; 404 `EVENT_NOT_FOUND`; 409 `EVENT_CLOSED`, `EVENT_NOT_OPEN`, `WISH_GRANTED`, `WRONG_STATUS`.
       operationId: wishWithdraw
       parameters:
       - in: path
@@ -3356,7 +4681,23 @@ paths:
       summary: Withdraw the customer's wish
       tags:
       - Wish
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
+      - 403 INELIGIBLE
+      - 404 EVENT_NOT_FOUND
+      - 409 EVENT_CLOSED
+      - 409 EVENT_NOT_OPEN
+      - 409 WISH_GRANTED
+      - 409 WRONG_STATUS
+      x-roles:
+      - CUSTOMER
     get:
+      description: |-
+        `quantity` is the number of units that the customer asks for beyond `perCustomer` or beyond the share. With several wines, the call is about the one in `productId`, or else about the first.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `EVENT_NOT_FOUND`.
       operationId: wishMine
       parameters:
       - in: path
@@ -3383,7 +4724,20 @@ paths:
       summary: Get the customer's wish
       tags:
       - Wish
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
+      - 404 EVENT_NOT_FOUND
+      x-roles:
+      - CUSTOMER
     put:
+      description: |-
+        In a release, the customer needs an order of the event, and gets `ENTRY_NOT_FOUND` otherwise. In an allocation, all customers on the list can make an allocation request until the end. A granted request cannot change. With several wines, the call is about the one in `productId`, or else about the first.
+
+        The units that are left when an event ends go to its requests before they go on sale. The requests get one unit each in turn, oldest first, and each becomes one order. While requests are open, the event also waits for the units of its unpaid orders. Staff grant the requests that are made later.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `EMAIL_NOT_CONFIRMED`, `INELIGIBLE`; 404 `ENTRY_NOT_FOUND`, `EVENT_NOT_FOUND`; 409 `EVENT_CLOSED`, `EVENT_NOT_OPEN`, `SHOP_CLOSED`, `SHOP_NOT_OPEN`, `WISH_GRANTED`, `WRONG_STATUS`.
       operationId: wishWish
       parameters:
       - in: path
@@ -3416,8 +4770,28 @@ paths:
       summary: Wish for more bottles
       tags:
       - Wish
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
+      - 403 EMAIL_NOT_CONFIRMED
+      - 403 INELIGIBLE
+      - 404 ENTRY_NOT_FOUND
+      - 404 EVENT_NOT_FOUND
+      - 409 EVENT_CLOSED
+      - 409 EVENT_NOT_OPEN
+      - 409 SHOP_CLOSED
+      - 409 SHOP_NOT_OPEN
+      - 409 WISH_GRANTED
+      - 409 WRONG_STATUS
+      x-roles:
+      - CUSTOMER
   /api/events/{id}/wishes/{wishId}/grant:
     post:
+      description: |-
+        The customer gets an order at the event's price, and has the `paymentWindow` to pay. `WISH_GRANTED` has the `orderId`. The answer is `EVENT_NOT_CLOSED` until the event has returned its units.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `EVENT_NOT_FOUND`, `WISH_NOT_FOUND`; 409 `CUSTOMER_OWES_PAYMENTS`, `EVENT_NOT_CLOSED`, `NOT_ENOUGH_STOCK`, `SHOP_CLOSED`, `WISH_GRANTED`, `WRONG_STATUS`; 503 `SELLING_STOPPED`.
       operationId: wishGrant
       parameters:
       - in: path
@@ -3456,8 +4830,27 @@ paths:
       summary: Grant a wish
       tags:
       - Wish
+      x-problem-codes:
+      - 403 CONFLICT_OF_INTEREST
+      - 404 EVENT_NOT_FOUND
+      - 404 WISH_NOT_FOUND
+      - 409 CUSTOMER_OWES_PAYMENTS
+      - 409 EVENT_NOT_CLOSED
+      - 409 NOT_ENOUGH_STOCK
+      - 409 SHOP_CLOSED
+      - 409 WISH_GRANTED
+      - 409 WRONG_STATUS
+      - 503 SELLING_STOPPED
+      x-roles:
+      - ADMIN
   /api/events/{id}/write-offs:
     post:
+      description: |-
+        The event has that many units fewer. They leave the stock a moment later, and are not for sale in between. `UNITS_PROMISED` has `promised`. The answer is `WRONG_STATUS` while the event is only planned or is getting more units, and after its end. An allocation allows write-offs until its leftover units have been passed on. With several wines, the call is about the one in `productId`, or else about the first.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `EVENT_NOT_FOUND`; 409 `REQUEST_IN_PROGRESS`, `UNITS_PROMISED`, `WRONG_STATUS`; 422 `IDEMPOTENCY_KEY_REUSED`.
       operationId: eventWriteOff
       parameters:
       - in: path
@@ -3497,8 +4890,25 @@ paths:
       summary: Write off broken bottles of a sale event
       tags:
       - Event
+      x-problem-codes:
+      - 403 CONFLICT_OF_INTEREST
+      - 404 EVENT_NOT_FOUND
+      - 409 REQUEST_IN_PROGRESS
+      - 409 UNITS_PROMISED
+      - 409 WRONG_STATUS
+      - 422 IDEMPOTENCY_KEY_REUSED
+      x-roles:
+      - ADMIN
   /api/factory/deliveries:
     post:
+      description: |-
+        Each `deliveryId` is counted only once. The quantity is 1 to 1,000,000.
+
+        The request has no token, but the headers of [Standard Webhooks](https://www.standardwebhooks.com): `webhook-id`, `webhook-timestamp` and `webhook-signature`. The timestamp is in seconds, and may be at most 5 minutes off. The signature is `v1,` followed by the base64 of the HMAC-SHA256 over `id.timestamp.body`, and several signatures can be separated by spaces. The key is the base64 text after `whsec_` in the secret. A missing header and a timestamp out of range get `BAD_SIGNATURE`, too.
+
+        **Roles:** none; the call needs no token.
+
+        **Problem codes:** 401 `BAD_SIGNATURE`; 404 `PRODUCT_NOT_FOUND`.
       operationId: deliveryDeliver
       requestBody:
         content:
@@ -3519,8 +4929,15 @@ paths:
       summary: Receive the factory's signed report of a delivery
       tags:
       - Delivery
+      x-problem-codes:
+      - 401 BAD_SIGNATURE
+      - 404 PRODUCT_NOT_FOUND
   /api/fulfilment:
     get:
+      description: |-
+        The amounts are for one bottle in the shop's country. `deliveryVaries` says whether the cost depends on the place or on the number of bottles.
+
+        **Roles:** none; the call needs no token.
       operationId: fulfilmentOffered
       responses:
         "200":
@@ -3537,6 +4954,10 @@ paths:
       - Fulfilment
   /api/keys:
     get:
+      description: |-
+        The newest key comes first. The list does not have the keys' secrets.
+
+        **Roles:** `ADMIN`.
       operationId: apiKeyKeys
       parameters:
       - in: query
@@ -3575,11 +4996,23 @@ paths:
       summary: List the API keys
       tags:
       - ApiKey
+      x-roles:
+      - ADMIN
     post:
+      description: |-
+        The roles are one or more of `CELLAR`, `SUPPORT` and `ACCOUNTING`. `expiresAt` is within the next ten years. Only this answer has the `key`, which a program sends in place of an access token. The call needs a login of the last five minutes.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 401 `INSUFFICIENT_USER_AUTHENTICATION`.
       operationId: apiKeyCreate
       requestBody:
         content:
           application/json:
+            example:
+              name: Point of sale
+              roles:
+              - CELLAR
             schema:
               $ref: "#/components/schemas/NewApiKey"
         required: true
@@ -3595,8 +5028,18 @@ paths:
       summary: Create an API key
       tags:
       - ApiKey
+      x-problem-codes:
+      - 401 INSUFFICIENT_USER_AUTHENTICATION
+      x-roles:
+      - ADMIN
   /api/keys/{id}:
     delete:
+      description: |-
+        The key stops working within a second or two.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `NOT_FOUND`.
       operationId: apiKeyRevoke
       parameters:
       - in: path
@@ -3613,8 +5056,16 @@ paths:
       summary: Revoke an API key
       tags:
       - ApiKey
+      x-problem-codes:
+      - 404 NOT_FOUND
+      x-roles:
+      - ADMIN
   /api/login-providers:
     get:
+      description: |-
+        These are the shop's OpenID Connect providers.
+
+        **Roles:** none; the call needs no token.
       operationId: providerLoginProviders
       responses:
         "200":
@@ -3633,6 +5084,10 @@ paths:
       - Provider
   /api/notifications:
     get:
+      description: |-
+        The newest mail comes first. A mail beyond its recipient's daily allowance is `WITHDRAWN`, and `lastError` says so. A request to pay is `WITHDRAWN` if its order was paid or ended before it was sent.
+
+        **Roles:** `SUPPORT`, `ADMIN`.
       operationId: notificationList
       parameters:
       - in: query
@@ -3697,8 +5152,15 @@ paths:
       summary: Search the mails
       tags:
       - Notification
+      x-roles:
+      - SUPPORT
+      - ADMIN
   /api/notifications/mine:
     get:
+      description: |-
+        The list has only the mails to the caller.
+
+        **Roles:** `CUSTOMER`.
       operationId: notificationOwn
       parameters:
       - in: query
@@ -3737,8 +5199,14 @@ paths:
       summary: List the customer's mails
       tags:
       - Notification
+      x-roles:
+      - CUSTOMER
   /api/notifications/new-order-recipients:
     get:
+      description: |-
+        A shop has up to 5 such addresses.
+
+        **Roles:** `ADMIN`.
       operationId: newOrderRecipientFind
       responses:
         "200":
@@ -3752,7 +5220,13 @@ paths:
       summary: Get the addresses that are told of each paid order
       tags:
       - NewOrderRecipient
+      x-roles:
+      - ADMIN
     put:
+      description: |-
+        Each of up to 5 addresses gets a mail for each order that is paid after it was added. The mail about a pick-up waits 30 s, and is left out if the order is handed over by then.
+
+        **Roles:** `ADMIN`.
       operationId: newOrderRecipientReplace
       requestBody:
         content:
@@ -3772,8 +5246,14 @@ paths:
       summary: Set the addresses that are told of each paid order
       tags:
       - NewOrderRecipient
+      x-roles:
+      - ADMIN
   /api/notifications/suppressions:
     get:
+      description: |-
+        The newest suppression comes first. Its `cause` is `BOUNCE` or `COMPLAINT`.
+
+        **Roles:** `SUPPORT`, `ADMIN`.
       operationId: suppressionList
       parameters:
       - in: query
@@ -3822,8 +5302,17 @@ paths:
       summary: List the addresses that get no mails
       tags:
       - Suppression
+      x-roles:
+      - SUPPORT
+      - ADMIN
   /api/notifications/suppressions/{id}/lift:
     post:
+      description: |-
+        The suppression stays in the list, with the `reason` and the member of staff who has lifted it.
+
+        **Roles:** `SUPPORT`, `ADMIN`.
+
+        **Problem codes:** 404 `NOT_FOUND`; 409 `ALREADY_LIFTED`.
       operationId: suppressionLift
       parameters:
       - in: path
@@ -3850,8 +5339,20 @@ paths:
       summary: Send mails to a suppressed address again
       tags:
       - Suppression
+      x-problem-codes:
+      - 404 NOT_FOUND
+      - 409 ALREADY_LIFTED
+      x-roles:
+      - SUPPORT
+      - ADMIN
   /api/notifications/{id}/resend:
     post:
+      description: |-
+        The answer is `WRONG_STATUS` unless the mail is `SENT`, `FAILED`, `IN_DOUBT` or `SUPPRESSED`, and also for a reminder whose deadline has passed. It is `MAIL_OUTDATED` if a later mail has made this one untrue, such as a request to pay after a newer one or after the payment or the end of its order.
+
+        **Roles:** `SUPPORT`, `ADMIN`.
+
+        **Problem codes:** 404 `NOT_FOUND`; 409 `ADDRESS_SUPPRESSED`, `MAIL_OUTDATED`, `WRONG_STATUS`.
       operationId: notificationResend
       parameters:
       - in: path
@@ -3872,8 +5373,22 @@ paths:
       summary: Send a mail again
       tags:
       - Notification
+      x-problem-codes:
+      - 404 NOT_FOUND
+      - 409 ADDRESS_SUPPRESSED
+      - 409 MAIL_OUTDATED
+      - 409 WRONG_STATUS
+      x-roles:
+      - SUPPORT
+      - ADMIN
   /api/notifications/{id}/text:
     get:
+      description: |-
+        The text lacks codes and the tokens of links. A mail about an order has the text with which it was last sent, until its customer deletes the account. Any other text is written again with the present settings.
+
+        **Roles:** `SUPPORT`, `ADMIN`.
+
+        **Problem codes:** 404 `NOT_FOUND`.
       operationId: notificationText
       parameters:
       - in: path
@@ -3894,8 +5409,17 @@ paths:
       summary: Get the text of a mail
       tags:
       - Notification
+      x-problem-codes:
+      - 404 NOT_FOUND
+      x-roles:
+      - SUPPORT
+      - ADMIN
   /api/opening:
     get:
+      description: |-
+        The shop cannot open for the first time while any of the `gaps` remains. Until it is open, orders, entries and allocation requests of callers who are not staff get `SHOP_NOT_OPEN`.
+
+        **Roles:** `ADMIN`.
       operationId: openingChecklist
       responses:
         "200":
@@ -3909,8 +5433,14 @@ paths:
       summary: Get what keeps the shop from opening
       tags:
       - Opening
+      x-roles:
+      - ADMIN
   /api/opening/identification:
     get:
+      description: |-
+        `state` is `WORKS`, `NOT_SET_UP`, `KEY_REFUSED` or `NO_ANSWER`.
+
+        **Roles:** `ADMIN`.
       operationId: openingAskAgency
       responses:
         "200":
@@ -3924,8 +5454,14 @@ paths:
       summary: Ask the identification agency whether it accepts the shop's key
       tags:
       - Opening
+      x-roles:
+      - ADMIN
   /api/opening/mail:
     get:
+      description: |-
+        `last` is the newest test mail, as in `GET /api/notifications`.
+
+        **Roles:** `ADMIN`.
       operationId: openingLastMail
       responses:
         "200":
@@ -3939,7 +5475,13 @@ paths:
       summary: Get the mail provider and what became of the last test mail
       tags:
       - Opening
+      x-roles:
+      - ADMIN
     post:
+      description: |-
+        `language` is `KO`, `EN` or any further language of the shop. `GET /api/opening/mail` tells what became of the mail.
+
+        **Roles:** `ADMIN`.
       operationId: openingSendMail
       requestBody:
         content:
@@ -3959,8 +5501,14 @@ paths:
       summary: Send a test mail
       tags:
       - Opening
+      x-roles:
+      - ADMIN
   /api/opening/payments:
     get:
+      description: |-
+        `state` is `WORKS`, `NOT_SET_UP`, `KEY_REFUSED` or `NO_ANSWER`.
+
+        **Roles:** `ADMIN`.
       operationId: openingAskProvider
       responses:
         "200":
@@ -3974,8 +5522,18 @@ paths:
       summary: Ask the payment provider whether it accepts the shop's key
       tags:
       - Opening
+      x-roles:
+      - ADMIN
   /api/orders:
     get:
+      description: |-
+        A member gets their own orders, newest first.
+
+        With `scope=all`, which is only for staff and API keys, the list has all customers' orders with their `customerId`, oldest first. `newestFirst=true` reverses it. `q` is the id of an order, a customer, a product or an event, a coupon code, a tracking number, or a part of a wine's name. An order's number, which is the last eight characters of its id, and a tracking number are found with any separators, and also inside a longer text. `from` and `until` are the first and last day in the shop's zone.
+
+        With `scope=all` and `Accept: text/csv`, the answer is a file of all matching orders. With the media type of `.xlsx`, it is a workbook with a sheet of the orders and a sheet of their lines. Requests for files refuse `newestFirst` and unknown parameters.
+
+        **Roles:** `CUSTOMER`, `CELLAR`, `SUPPORT`, `ACCOUNTING`, `ADMIN`.
       operationId: orderList
       parameters:
       - in: query
@@ -4079,7 +5637,30 @@ paths:
       summary: "List the customer's orders, or search all orders"
       tags:
       - Order
+      x-roles:
+      - CUSTOMER
+      - CELLAR
+      - SUPPORT
+      - ACCOUNTING
+      - ADMIN
     post:
+      description: |-
+        The answer has the order, which is `PENDING` while the saga decides, and its `Location`. With the header `Prefer: wait=5`, the call waits that many seconds for the decision, at most 30. An order has 1 to 20 lines, each with a quantity of 1 to 999.
+
+        `whenOutOfStock` is `CANCEL` (the default) or `RESERVE`, which makes the order a backorder, allows only one line, and needs a confirmed e-mail address. The coupon of a backorder is checked at once, and is redeemed when the order is served if it is still valid then.
+
+        `fulfilment` is `{type:"PICKUP",storeId}` or `{type:"DELIVERY",address,note}`; without it, staff decide. The country defaults to the shop's, and `note` is for the courier. `postalCode` is required in countries that have postal codes, has to have their format, and is stored as they write it. `phone` has to be a valid number as dialled in that country or in the shop's.
+
+        `termsVersion` has to be one of the `versions` of `GET /api/shop/terms`, here and at the payment. Without it, the order stores the version that is in force. An order of a sale or by staff gets its version when its payment begins or a payment method is chosen. If `GET /api/shop` has an `ageToConfirm`, ask the buyer to confirm that age, and send it as `confirmedAge` (18 to 25) here or with the payment session. The order keeps the first one, and no call is refused for lacking it.
+
+        - `RESERVATION_LIMIT_REACHED` has `max` and `reserved`: the customer would have more bottles of a wine on backorder than the shop allows, which is 12 by default.
+        - `UNPAID_LIMIT_REACHED` has `unpaid` and `limit`, both in bottles.
+        - `ORDERING_PAUSED` has `until`, and follows several orders that ended unpaid.
+        - `FULFILMENT_NOT_POSSIBLE` means that the shop does not offer that fulfilment.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `EMAIL_NOT_CONFIRMED`; 409 `COUNTRY_NOT_SERVED`, `FULFILMENT_NOT_POSSIBLE`, `ORDERING_PAUSED`, `REQUEST_IN_PROGRESS`, `RESERVATION_LIMIT_REACHED`, `SHOP_CLOSED`, `SHOP_NOT_OPEN`, `UNPAID_LIMIT_REACHED`; 422 `IDEMPOTENCY_KEY_REUSED`; 503 `SELLING_STOPPED`.
       operationId: orderPlace
       parameters:
       - in: header
@@ -4097,6 +5678,19 @@ paths:
       requestBody:
         content:
           application/json:
+            example:
+              lines:
+              - productId: 01a3f5c2-7b10-7c4e-9a31-5d2f8e6b1c07
+                quantity: 2
+              fulfilment:
+                type: DELIVERY
+                address:
+                  recipient: Anna Kim
+                  phone: 010-2345-6789
+                  postalCode: "04524"
+                  line1: "110 Sejong-daero, Jung-gu"
+                  town: Seoul
+                  country: KR
             schema:
               $ref: "#/components/schemas/NewOrder"
         required: true
@@ -4104,6 +5698,32 @@ paths:
         "202":
           content:
             application/json:
+              example:
+                id: 01a3f5c4-02d8-7f19-b6c2-3e9a41d07f55
+                status: NOTPAYED
+                lines:
+                - productId: 01a3f5c2-7b10-7c4e-9a31-5d2f8e6b1c07
+                  name: Example Estate Merlot 2021
+                  unitPrice: 39000
+                  quantity: 2
+                  amount: 78000
+                  discount: 0
+                subtotal: 78000
+                discount: 0
+                deliveryCost: 3000
+                total: 81000
+                fulfilment:
+                  type: DELIVERY
+                  address:
+                    recipient: Anna Kim
+                    phone: 010-2345-6789
+                    postalCode: "04524"
+                    line1: "110 Sejong-daero, Jung-gu"
+                    town: Seoul
+                    country: KR
+                paymentDueAt: 2027-03-02T09:05:00Z
+                placedAt: 2027-03-02T09:00:00Z
+                updatedAt: 2027-03-02T09:00:00Z
               schema:
                 $ref: "#/components/schemas/OrderView"
           description: Accepted
@@ -4112,8 +5732,29 @@ paths:
       summary: Place an order
       tags:
       - Order
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
+      - 403 EMAIL_NOT_CONFIRMED
+      - 409 COUNTRY_NOT_SERVED
+      - 409 FULFILMENT_NOT_POSSIBLE
+      - 409 ORDERING_PAUSED
+      - 409 REQUEST_IN_PROGRESS
+      - 409 RESERVATION_LIMIT_REACHED
+      - 409 SHOP_CLOSED
+      - 409 SHOP_NOT_OPEN
+      - 409 UNPAID_LIMIT_REACHED
+      - 422 IDEMPOTENCY_KEY_REUSED
+      - 503 SELLING_STOPPED
+      x-roles:
+      - CUSTOMER
   /api/orders/changes:
     get:
+      description: |-
+        Without a cursor, the feed begins with all orders. `size` is at most 100. A cursor gets `CURSOR_INVALIDATED` after a restore of the database. `docs/integrations.md` says how a program follows the feed.
+
+        **Roles:** `CELLAR`, `SUPPORT`, `ACCOUNTING`, `ADMIN`.
+
+        **Problem codes:** 410 `CURSOR_INVALIDATED`.
       operationId: changedOrderChanges
       parameters:
       - in: query
@@ -4142,8 +5783,30 @@ paths:
       summary: List the orders that have changed since a cursor
       tags:
       - ChangedOrder
+      x-problem-codes:
+      - 410 CURSOR_INVALIDATED
+      x-roles:
+      - CELLAR
+      - SUPPORT
+      - ACCOUNTING
+      - ADMIN
   /api/orders/{id}:
     get:
+      description: |-
+        A customer can read only their own orders. `docs/http-api.md` explains the statuses.
+
+        - Until stock is reserved, the lines have no names, and their prices are 0. `name` and `nameKo` are the wine's `title` and `titleKo` at that moment.
+        - If a wine is sold in cases, its line has `packSize`, which is the number of bottles in a case. Its `quantity` and `unitPrice` then refer to whole cases.
+        - `shownPrice` is the unit price that the customer saw, and is present only if the price has risen. A line's `discount` is its share of the coupon's discount.
+        - Cancelled and refunded bottles are removed from `lines`, and `total` is the cost of the remaining ones. Once that has happened to a paid bottle, `bought` lists the `quantity` that was paid for of each wine, and how much of it was `refunded`. An order that has ended keeps its last `lines`.
+        - An order that has left the shop keeps its status when all its bottles or all its money are refunded, and gets `refunded: true`.
+        - With a `hold`, the order is not sent or handed over.
+        - Only the order's customer sees `pickupCode`. `postalCode` is empty if the address has no postal code.
+        - An order has `directPayment` once an offline payment is chosen. Only staff get its `entries`, and `inDoubt: true` while the audit names the order.
+
+        **Roles:** `CUSTOMER`, `CELLAR`, `SUPPORT`, `ACCOUNTING`, `ADMIN`.
+
+        **Problem codes:** 404 `ORDER_NOT_FOUND`.
       operationId: orderOne
       parameters:
       - in: path
@@ -4164,8 +5827,20 @@ paths:
       summary: Get an order
       tags:
       - Order
+      x-problem-codes:
+      - 404 ORDER_NOT_FOUND
+      x-roles:
+      - CUSTOMER
+      - CELLAR
+      - SUPPORT
+      - ACCOUNTING
+      - ADMIN
   /api/orders/{id}/actions:
     get:
+      description: |-
+        These are the last 200 changes by staff and API keys, newest first.
+
+        **Roles:** `CELLAR`, `SUPPORT`, `ACCOUNTING`, `ADMIN`.
       operationId: staffActionActions
       parameters:
       - in: path
@@ -4188,8 +5863,24 @@ paths:
       summary: List who has changed an order
       tags:
       - StaffAction
+      x-roles:
+      - CELLAR
+      - SUPPORT
+      - ACCOUNTING
+      - ADMIN
   /api/orders/{id}/address:
     put:
+      description: |-
+        The order's customer or staff can change the address while the order is `RESERVED`, `NOTPAYED` or `PREPARING`, and is not packed. The price does not change. If the order is paid, the customer gets a mail.
+
+        - `FULFILMENT_NOT_POSSIBLE` is the answer for a pick-up.
+        - `FULFILMENT_MISSING` means that the customer has not chosen a fulfilment. Staff can give such an order an address once it is paid.
+        - `COUNTRY_FIXED` is the answer if the customer changes the country of a paid order.
+        - `DELIVERY_ZONE_FIXED` is the answer if the customer moves a paid order or its box to a dearer zone, or if an unpaid order would change its zone, which `PUT /api/orders/{id}/fulfilment` can do.
+
+        **Roles:** `CUSTOMER`, `CELLAR`, `SUPPORT`, `ADMIN`.
+
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `ORDER_NOT_FOUND`; 409 `COUNTRY_FIXED`, `COUNTRY_NOT_SERVED`, `DELIVERY_ZONE_FIXED`, `FULFILMENT_MISSING`, `FULFILMENT_NOT_POSSIBLE`, `ORDER_PACKED`, `WRONG_STATUS`.
       operationId: fulfilmentChangeAddress
       parameters:
       - in: path
@@ -4216,8 +5907,29 @@ paths:
       summary: Change the address of an order
       tags:
       - Fulfilment
+      x-problem-codes:
+      - 403 CONFLICT_OF_INTEREST
+      - 404 ORDER_NOT_FOUND
+      - 409 COUNTRY_FIXED
+      - 409 COUNTRY_NOT_SERVED
+      - 409 DELIVERY_ZONE_FIXED
+      - 409 FULFILMENT_MISSING
+      - 409 FULFILMENT_NOT_POSSIBLE
+      - 409 ORDER_PACKED
+      - 409 WRONG_STATUS
+      x-roles:
+      - CUSTOMER
+      - CELLAR
+      - SUPPORT
+      - ADMIN
   /api/orders/{id}/box:
     get:
+      description: |-
+        The order's customer and staff can read them. The orders in `apart` are unpaid, on hold, or were sent at another time. A box is `full` with ten orders, including those that have ended, and nothing can then be added to it.
+
+        **Roles:** `CUSTOMER`, `CELLAR`, `SUPPORT`, `ACCOUNTING`, `ADMIN`.
+
+        **Problem codes:** 404 `ORDER_NOT_FOUND`.
       operationId: fulfilmentFind
       parameters:
       - in: path
@@ -4238,7 +5950,25 @@ paths:
       summary: List the other orders in an order's box
       tags:
       - Fulfilment
+      x-problem-codes:
+      - 404 ORDER_NOT_FOUND
+      x-roles:
+      - CUSTOMER
+      - CELLAR
+      - SUPPORT
+      - ACCOUNTING
+      - ADMIN
     put:
+      description: |-
+        Both orders belong to the caller. The unpaid order gets the address of the paid order `orderId`, and both have that id as their `boxId`. Delivery is priced for the whole box: the added order pays only an increase, and if its payment makes the box free, the delivery that was paid is refunded. `PUT /api/orders/{id}/fulfilment` takes it out again.
+
+        The answer is `BOX_CLOSED` unless the other order is to be sent, was priced for delivery to its present zone, and is neither packed, on hold nor itself added. It is `COUNTRY_NOT_SERVED` if the shop no longer delivers there, and `FULFILMENT_NOT_POSSIBLE` if too little would be left to pay.
+
+        The address, packing, shipment and delivery of one order then apply to the whole box. While an added order is paid, the customer cannot cancel the order to which it was added.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `ORDER_NOT_FOUND`; 409 `BOX_CLOSED`, `COUNTRY_NOT_SERVED`, `FULFILMENT_NOT_POSSIBLE`, `WRONG_STATUS`.
       operationId: fulfilmentAdd
       parameters:
       - in: path
@@ -4265,8 +5995,27 @@ paths:
       summary: Add an unpaid order to a paid one that is not packed yet
       tags:
       - Fulfilment
+      x-problem-codes:
+      - 403 CONFLICT_OF_INTEREST
+      - 404 ORDER_NOT_FOUND
+      - 409 BOX_CLOSED
+      - 409 COUNTRY_NOT_SERVED
+      - 409 FULFILMENT_NOT_POSSIBLE
+      - 409 WRONG_STATUS
+      x-roles:
+      - CUSTOMER
   /api/orders/{id}/cancellation:
     post:
+      description: |-
+        The order's customer or `SUPPORT` can cancel. The answer has the order, even if it was already cancelled, and any payment is returned. If the customer cancels an added order and the rest of its box loses free delivery, that cost is kept back, and appears as `keptForBox`. A `message` from staff is mailed to the customer, and appears in the order as `cancellationMessage`. Their `reason` appears as `cancellationNote`, which only staff can read.
+
+        With `lines`, the call is a partial cancellation, and only then does it use an `Idempotency-Key`. An unpaid order's total falls. For a paid order, the price of these bottles less their share of the discount is refunded, and `reason` and `message` belong to that refund. When staff cancel lines, the order keeps its coupon and its free delivery. When the customer does, the rest is checked again against the minimum amounts for both, and loses each benefit whose minimum it no longer reaches.
+
+        The answer is `NOT_CANCELLABLE` once the order is `SHIPPING` or `COLLECTED`, if it has ended in another way, while a payment takes longer than 4 s, and for the customer once it is packed. A partial cancellation also gets it if the rest would cost too little to be charged or more than was paid, or if the customer would keep fewer than the order's `minimumBottles`.
+
+        **Roles:** `CUSTOMER`, `CELLAR`, `SUPPORT`, `ADMIN`.
+
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `ORDER_NOT_FOUND`; 409 `NOT_CANCELLABLE`, `REQUEST_IN_PROGRESS`; 422 `IDEMPOTENCY_KEY_REUSED`.
       operationId: cancellationCancel
       parameters:
       - in: path
@@ -4285,6 +6034,10 @@ paths:
       requestBody:
         content:
           application/json:
+            example:
+              lines:
+              - productId: 01a3f5c2-7b10-7c4e-9a31-5d2f8e6b1c07
+                quantity: 1
             schema:
               $ref: "#/components/schemas/Cancellation"
       responses:
@@ -4299,8 +6052,25 @@ paths:
       summary: "Cancel an order, or some of its bottles"
       tags:
       - Cancellation
+      x-problem-codes:
+      - 403 CONFLICT_OF_INTEREST
+      - 404 ORDER_NOT_FOUND
+      - 409 NOT_CANCELLABLE
+      - 409 REQUEST_IN_PROGRESS
+      - 422 IDEMPOTENCY_KEY_REUSED
+      x-roles:
+      - CUSTOMER
+      - CELLAR
+      - SUPPORT
+      - ADMIN
   /api/orders/{id}/clearance:
     post:
+      description: |-
+        The call ends the hold `REVIEW`, and can be repeated. The order is compared with others again only if its address or phone number changes. No member of staff can clear an own order.
+
+        **Roles:** `SUPPORT`, `ADMIN`.
+
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`, `OWN_ORDER`; 404 `ORDER_NOT_FOUND`.
       operationId: reviewClear
       parameters:
       - in: path
@@ -4317,8 +6087,23 @@ paths:
       summary: Let an order go that is held for review
       tags:
       - Review
+      x-problem-codes:
+      - 403 CONFLICT_OF_INTEREST
+      - 403 OWN_ORDER
+      - 404 ORDER_NOT_FOUND
+      x-roles:
+      - SUPPORT
+      - ADMIN
   /api/orders/{id}/collection:
     post:
+      description: |-
+        The order becomes `COLLECTED`, and names the member of staff who handed it over. After 5 wrong codes, the answer is 429 for 10 minutes.
+
+        An order that is paid at pick-up takes the `payment`, and need not have been `READY`. A wrong code or amount records nothing. After a 503 the money may be recorded: keep the bottles, and repeat the call. `STOCK_LOST` means that the order has ended since its money was recorded.
+
+        **Roles:** `CELLAR`, `ADMIN`.
+
+        **Problem codes:** 403 `OWN_ORDER`; 404 `ORDER_NOT_FOUND`; 409 `AMOUNT_DIFFERS`, `CONTENTS_CHANGED`, `FULFILMENT_NOT_POSSIBLE`, `NO_DIRECT_PAYMENT`, `ORDER_ON_HOLD`, `REPLACEMENT_NOT_PAID_FOR`, `SHIPPING_STOPPED`, `STOCK_LOST`, `TOO_MANY_ENTRIES`, `WRONG_STATUS`; 422 `WRONG_CODE`.
       operationId: fulfilmentCollect
       parameters:
       - in: path
@@ -4345,8 +6130,31 @@ paths:
       summary: Hand an order over in a store
       tags:
       - Fulfilment
+      x-problem-codes:
+      - 403 OWN_ORDER
+      - 404 ORDER_NOT_FOUND
+      - 409 AMOUNT_DIFFERS
+      - 409 CONTENTS_CHANGED
+      - 409 FULFILMENT_NOT_POSSIBLE
+      - 409 NO_DIRECT_PAYMENT
+      - 409 ORDER_ON_HOLD
+      - 409 REPLACEMENT_NOT_PAID_FOR
+      - 409 SHIPPING_STOPPED
+      - 409 STOCK_LOST
+      - 409 TOO_MANY_ENTRIES
+      - 409 WRONG_STATUS
+      - 422 WRONG_CODE
+      x-roles:
+      - CELLAR
+      - ADMIN
   /api/orders/{id}/deadline:
     put:
+      description: |-
+        The order has to be `NOTPAYED` or `READY`, and gets a later `paymentDueAt` or `pickup.collectBy`. `until` is at most 90 days ahead, and a deadline never moves back. An unpaid order whose customer has not confirmed the e-mail address gets `CUSTOMER_NOT_CONFIRMED`, or 503 if user-service cannot tell.
+
+        **Roles:** `CELLAR`, `SUPPORT`, `ADMIN`.
+
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`, `OWN_ORDER`; 404 `ORDER_NOT_FOUND`; 409 `CUSTOMER_NOT_CONFIRMED`, `EXTENSION_LIMIT_REACHED`, `OTHERS_WAIT`, `WRONG_STATUS`.
       operationId: paymentExtensionMoveDeadline
       parameters:
       - in: path
@@ -4373,8 +6181,26 @@ paths:
       summary: Give a customer more time to pay or to collect
       tags:
       - PaymentExtension
+      x-problem-codes:
+      - 403 CONFLICT_OF_INTEREST
+      - 403 OWN_ORDER
+      - 404 ORDER_NOT_FOUND
+      - 409 CUSTOMER_NOT_CONFIRMED
+      - 409 EXTENSION_LIMIT_REACHED
+      - 409 OTHERS_WAIT
+      - 409 WRONG_STATUS
+      x-roles:
+      - CELLAR
+      - SUPPORT
+      - ADMIN
   /api/orders/{id}/delivery:
     delete:
+      description: |-
+        This undoes a step that was recorded by mistake. The order is `SHIPPING` again.
+
+        **Roles:** `CELLAR`, `ADMIN`.
+
+        **Problem codes:** 403 `OWN_ORDER`; 404 `ORDER_NOT_FOUND`; 409 `WRONG_STATUS`.
       operationId: fulfilmentWithdrawDelivery
       parameters:
       - in: path
@@ -4395,7 +6221,20 @@ paths:
       summary: Withdraw the delivery of an order that has not arrived
       tags:
       - Fulfilment
+      x-problem-codes:
+      - 403 OWN_ORDER
+      - 404 ORDER_NOT_FOUND
+      - 409 WRONG_STATUS
+      x-roles:
+      - CELLAR
+      - ADMIN
     post:
+      description: |-
+        The order has to be `SHIPPING`, and becomes `DELIVERED`. Its time for withdrawals begins.
+
+        **Roles:** `CELLAR`, `ADMIN`.
+
+        **Problem codes:** 403 `OWN_ORDER`; 404 `ORDER_NOT_FOUND`; 409 `WRONG_STATUS`.
       operationId: fulfilmentDeliver
       parameters:
       - in: path
@@ -4416,8 +6255,21 @@ paths:
       summary: Record that an order has arrived
       tags:
       - Fulfilment
+      x-problem-codes:
+      - 403 OWN_ORDER
+      - 404 ORDER_NOT_FOUND
+      - 409 WRONG_STATUS
+      x-roles:
+      - CELLAR
+      - ADMIN
   /api/orders/{id}/fulfilment:
     put:
+      description: |-
+        Only the order's customer can choose, and only until its payment has begun. The answer has the new delivery cost. An order that was added to a box is taken out of it.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `ORDER_NOT_FOUND`; 409 `COUNTRY_NOT_SERVED`, `FULFILMENT_NOT_POSSIBLE`, `WRONG_STATUS`.
       operationId: fulfilmentChoose
       parameters:
       - in: path
@@ -4444,8 +6296,22 @@ paths:
       summary: Choose pick-up or delivery for an unpaid order
       tags:
       - Fulfilment
+      x-problem-codes:
+      - 403 CONFLICT_OF_INTEREST
+      - 404 ORDER_NOT_FOUND
+      - 409 COUNTRY_NOT_SERVED
+      - 409 FULFILMENT_NOT_POSSIBLE
+      - 409 WRONG_STATUS
+      x-roles:
+      - CUSTOMER
   /api/orders/{id}/money-entries:
     post:
+      description: |-
+        The client makes the UUID `id`, and the same one again has no effect. The answer has the order, after up to 5 s if it is `PAYING`. An order can have 50 entries. `AMOUNT_DIFFERS` has `expected`, and means that the amount received is not `missing` and `acceptDifference` is not true, or that more than `surplus` is given back.
+
+        **Roles:** `CELLAR`, `SUPPORT`, `ADMIN`.
+
+        **Problem codes:** 403 `OWN_ORDER`; 404 `ORDER_NOT_FOUND`; 409 `AMOUNT_DIFFERS`, `FULFILMENT_NOT_POSSIBLE`, `NO_DIRECT_PAYMENT`, `TOO_MANY_ENTRIES`, `WRONG_STATUS`.
       operationId: moneyEntryRecord
       parameters:
       - in: path
@@ -4472,8 +6338,26 @@ paths:
       summary: Record money that was received or given back
       tags:
       - MoneyEntry
+      x-problem-codes:
+      - 403 OWN_ORDER
+      - 404 ORDER_NOT_FOUND
+      - 409 AMOUNT_DIFFERS
+      - 409 FULFILMENT_NOT_POSSIBLE
+      - 409 NO_DIRECT_PAYMENT
+      - 409 TOO_MANY_ENTRIES
+      - 409 WRONG_STATUS
+      x-roles:
+      - CELLAR
+      - SUPPORT
+      - ADMIN
   /api/orders/{id}/money-entries/{entryId}:
     delete:
+      description: |-
+        The entry no longer counts. A paid order that then lacks money is `NOTPAYED` again, with a new `paymentDueAt`. If it has left the shop, shares a box or has a refund, it keeps its status, and has the `hold` `UNPAID`.
+
+        **Roles:** `CELLAR`, `SUPPORT`, `ADMIN`.
+
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`, `OWN_ORDER`; 404 `MONEY_ENTRY_NOT_FOUND`, `ORDER_NOT_FOUND`; 409 `FULFILMENT_NOT_POSSIBLE`, `WRONG_STATUS`.
       operationId: moneyEntryWithdraw
       parameters:
       - in: path
@@ -4500,8 +6384,25 @@ paths:
       summary: Withdraw an entry of money that was a mistake
       tags:
       - MoneyEntry
+      x-problem-codes:
+      - 403 CONFLICT_OF_INTEREST
+      - 403 OWN_ORDER
+      - 404 MONEY_ENTRY_NOT_FOUND
+      - 404 ORDER_NOT_FOUND
+      - 409 FULFILMENT_NOT_POSSIBLE
+      - 409 WRONG_STATUS
+      x-roles:
+      - CELLAR
+      - SUPPORT
+      - ADMIN
   /api/orders/{id}/packing:
     delete:
+      description: |-
+        The order loses `packedAt`, so its address can change again.
+
+        **Roles:** `CELLAR`, `ADMIN`.
+
+        **Problem codes:** 403 `OWN_ORDER`; 404 `ORDER_NOT_FOUND`; 409 `WRONG_STATUS`.
       operationId: fulfilmentUnpack
       parameters:
       - in: path
@@ -4522,7 +6423,20 @@ paths:
       summary: Mark an order as not packed
       tags:
       - Fulfilment
+      x-problem-codes:
+      - 403 OWN_ORDER
+      - 404 ORDER_NOT_FOUND
+      - 409 WRONG_STATUS
+      x-roles:
+      - CELLAR
+      - ADMIN
     post:
+      description: |-
+        The order gets `packedAt`, after which its address cannot change. The call also confirms changed contents, even of an order for pick-up.
+
+        **Roles:** `CELLAR`, `ADMIN`.
+
+        **Problem codes:** 403 `OWN_ORDER`; 404 `ORDER_NOT_FOUND`; 409 `FULFILMENT_MISSING`, `FULFILMENT_NOT_POSSIBLE`, `ORDER_ON_HOLD`, `WRONG_STATUS`.
       operationId: fulfilmentPack
       parameters:
       - in: path
@@ -4543,8 +6457,31 @@ paths:
       summary: Mark an order as packed
       tags:
       - Fulfilment
+      x-problem-codes:
+      - 403 OWN_ORDER
+      - 404 ORDER_NOT_FOUND
+      - 409 FULFILMENT_MISSING
+      - 409 FULFILMENT_NOT_POSSIBLE
+      - 409 ORDER_ON_HOLD
+      - 409 WRONG_STATUS
+      x-roles:
+      - CELLAR
+      - ADMIN
   /api/orders/{id}/payment:
     post:
+      description: |-
+        Only the order's customer can pay. The answer is 200 with the order in `PREPARING`, or 202 with the order in `PAYING` if committing the stock and taking the money last longer than 5 s. After 402 and 503, the customer may try again. A refusal that is about the order includes its `orderStatus`.
+
+        - `PAYMENT_DECLINED` has `noMoneyMoved: true` if the provider has confirmed that nothing was charged.
+        - `PAYMENT_ACTION_REQUIRED` has the `url` at which the customer has to confirm the payment first.
+        - `TOTAL_ROSE` changes nothing, and means that the total is higher than `shownTotal`, the amount that the customer agreed to.
+        - `FULFILMENT_MISSING` means that the shop only delivers, and the order has no address.
+        - `PAYMENTS_NOT_SET_UP` means that the shop has no payment provider.
+        - `SERVICE_UNAVAILABLE` has `behindOtherPayments: true` if the request has waited 5 s behind other payments, or while another order of its box is `PAYING`.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 402 `PAYMENT_ACTION_REQUIRED`, `PAYMENT_DECLINED`; 403 `CONFLICT_OF_INTEREST`; 404 `ORDER_NOT_FOUND`; 409 `FULFILMENT_MISSING`, `FULFILMENT_NOT_POSSIBLE`, `NOT_PAYABLE`, `PAYMENTS_NOT_SET_UP`, `TOTAL_ROSE`, `WAY_NOT_OFFERED`; 410 `PAYMENT_WINDOW_CLOSED`; 503 `PAYMENT_UNAVAILABLE`, `SELLING_STOPPED`.
       operationId: paymentPay
       parameters:
       - in: path
@@ -4556,6 +6493,10 @@ paths:
       requestBody:
         content:
           application/json:
+            example:
+              method: CARD
+              token: tok_ok
+              shownTotal: 81000
             schema:
               $ref: "#/components/schemas/PaymentRequest"
         required: true
@@ -4563,6 +6504,31 @@ paths:
         "200":
           content:
             application/json:
+              example:
+                id: 01a3f5c4-02d8-7f19-b6c2-3e9a41d07f55
+                status: PREPARING
+                lines:
+                - productId: 01a3f5c2-7b10-7c4e-9a31-5d2f8e6b1c07
+                  name: Example Estate Merlot 2021
+                  unitPrice: 39000
+                  quantity: 2
+                  amount: 78000
+                  discount: 0
+                subtotal: 78000
+                discount: 0
+                deliveryCost: 3000
+                total: 81000
+                fulfilment:
+                  type: DELIVERY
+                  address:
+                    recipient: Anna Kim
+                    phone: 010-2345-6789
+                    postalCode: "04524"
+                    line1: "110 Sejong-daero, Jung-gu"
+                    town: Seoul
+                    country: KR
+                placedAt: 2027-03-02T09:00:00Z
+                updatedAt: 2027-03-02T09:02:00Z
               schema:
                 $ref: "#/components/schemas/OrderView"
           description: PREPARING
@@ -4577,8 +6543,30 @@ paths:
       summary: Pay an order
       tags:
       - Payment
+      x-problem-codes:
+      - 402 PAYMENT_ACTION_REQUIRED
+      - 402 PAYMENT_DECLINED
+      - 403 CONFLICT_OF_INTEREST
+      - 404 ORDER_NOT_FOUND
+      - 409 FULFILMENT_MISSING
+      - 409 FULFILMENT_NOT_POSSIBLE
+      - 409 NOT_PAYABLE
+      - 409 PAYMENTS_NOT_SET_UP
+      - 409 TOTAL_ROSE
+      - 409 WAY_NOT_OFFERED
+      - 410 PAYMENT_WINDOW_CLOSED
+      - 503 PAYMENT_UNAVAILABLE
+      - 503 SELLING_STOPPED
+      x-roles:
+      - CUSTOMER
   /api/orders/{id}/payment-extensions:
     post:
+      description: |-
+        The customer's order gets a `paymentDueAt` that is one payment window later, even if that is at night. An order can be extended ten times. The answer is `OTHERS_WAIT` while the wine has backorders, and for orders of sale events. It is 503 if product-service has not answered within 5 s; the deadline then moves when its answer arrives.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`, `EMAIL_NOT_CONFIRMED`; 404 `ORDER_NOT_FOUND`; 409 `EXTENSION_LIMIT_REACHED`, `OTHERS_WAIT`, `WRONG_STATUS`.
       operationId: paymentExtensionExtend
       parameters:
       - in: path
@@ -4599,8 +6587,25 @@ paths:
       summary: Ask for more time to pay
       tags:
       - PaymentExtension
+      x-problem-codes:
+      - 403 CONFLICT_OF_INTEREST
+      - 403 EMAIL_NOT_CONFIRMED
+      - 404 ORDER_NOT_FOUND
+      - 409 EXTENSION_LIMIT_REACHED
+      - 409 OTHERS_WAIT
+      - 409 WRONG_STATUS
+      x-roles:
+      - CUSTOMER
   /api/orders/{id}/payment-sessions:
     post:
+      description: |-
+        Only the order's customer can pay. `fulfilment` is the body of `PUT /api/orders/{id}/fulfilment`, and is checked and stored in the same way before the amount is fixed. It stays stored after `PAYMENT_UNAVAILABLE`.
+
+        The browser goes to `url` to pay. If the provider needs a script, `url` is `/pay/{id}`, and `parameters` are for that script. The browser returns to `/orders/{id}?paymentKey=…&amount=…`, and `paymentKey` is the `token` for `POST /api/orders/{id}/payment`.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `ORDER_NOT_FOUND`; 409 `COUNTRY_NOT_SERVED`, `FULFILMENT_MISSING`, `FULFILMENT_NOT_POSSIBLE`, `NOT_PAYABLE`, `PAYMENTS_NOT_SET_UP`, `TOTAL_ROSE`, `WAY_NOT_OFFERED`; 410 `PAYMENT_WINDOW_CLOSED`; 503 `PAYMENT_UNAVAILABLE`, `SELLING_STOPPED`.
       operationId: paymentStart
       parameters:
       - in: path
@@ -4626,8 +6631,29 @@ paths:
       summary: Begin a payment at the provider's page
       tags:
       - Payment
+      x-problem-codes:
+      - 403 CONFLICT_OF_INTEREST
+      - 404 ORDER_NOT_FOUND
+      - 409 COUNTRY_NOT_SERVED
+      - 409 FULFILMENT_MISSING
+      - 409 FULFILMENT_NOT_POSSIBLE
+      - 409 NOT_PAYABLE
+      - 409 PAYMENTS_NOT_SET_UP
+      - 409 TOTAL_ROSE
+      - 409 WAY_NOT_OFFERED
+      - 410 PAYMENT_WINDOW_CLOSED
+      - 503 PAYMENT_UNAVAILABLE
+      - 503 SELLING_STOPPED
+      x-roles:
+      - CUSTOMER
   /api/orders/{id}/quotes:
     post:
+      description: |-
+        Nothing changes. The order's customer learns what cancelling or returning these bottles would do, and staff learn what refunding them would do. `shortfall` is what the rest would cost beyond what was paid.
+
+        **Roles:** `CUSTOMER`, `CELLAR`, `SUPPORT`, `ADMIN`.
+
+        **Problem codes:** 404 `ORDER_NOT_FOUND`.
       operationId: quoteQuote
       parameters:
       - in: path
@@ -4654,8 +6680,21 @@ paths:
       summary: Get what an order would cost without some of its bottles
       tags:
       - Quote
+      x-problem-codes:
+      - 404 ORDER_NOT_FOUND
+      x-roles:
+      - CUSTOMER
+      - CELLAR
+      - SUPPORT
+      - ADMIN
   /api/orders/{id}/readiness:
     delete:
+      description: |-
+        This undoes a step that was recorded by mistake. The order is `PREPARING` again. Its pick-up code becomes invalid, and the customer gets a mail about that.
+
+        **Roles:** `CELLAR`, `ADMIN`.
+
+        **Problem codes:** 403 `OWN_ORDER`; 404 `ORDER_NOT_FOUND`; 409 `WRONG_STATUS`.
       operationId: fulfilmentWithdrawReadiness
       parameters:
       - in: path
@@ -4676,7 +6715,20 @@ paths:
       summary: Withdraw the readiness of an order that is not ready
       tags:
       - Fulfilment
+      x-problem-codes:
+      - 403 OWN_ORDER
+      - 404 ORDER_NOT_FOUND
+      - 409 WRONG_STATUS
+      x-roles:
+      - CELLAR
+      - ADMIN
     post:
+      description: |-
+        The order becomes `READY`, and the customer gets a pick-up code. `POST /api/orders/{id}/shipment` explains the problem codes.
+
+        **Roles:** `CELLAR`, `ADMIN`.
+
+        **Problem codes:** 403 `OWN_ORDER`; 404 `ORDER_NOT_FOUND`; 409 `CONTENTS_CHANGED`, `FULFILMENT_NOT_POSSIBLE`, `ORDER_ON_HOLD`, `REPLACEMENT_NOT_PAID_FOR`, `SHIPPING_STOPPED`, `WRONG_STATUS`.
       operationId: fulfilmentReady
       parameters:
       - in: path
@@ -4702,8 +6754,26 @@ paths:
       summary: Mark an order as ready for pick-up
       tags:
       - Fulfilment
+      x-problem-codes:
+      - 403 OWN_ORDER
+      - 404 ORDER_NOT_FOUND
+      - 409 CONTENTS_CHANGED
+      - 409 FULFILMENT_NOT_POSSIBLE
+      - 409 ORDER_ON_HOLD
+      - 409 REPLACEMENT_NOT_PAID_FOR
+      - 409 SHIPPING_STOPPED
+      - 409 WRONG_STATUS
+      x-roles:
+      - CELLAR
+      - ADMIN
   /api/orders/{id}/refunds:
     get:
+      description: |-
+        The order's customer and staff get the refunds that were made while the order continued. `all=true` adds the refund that was made when it ended. `status` is `PENDING` until the customer has the money, and becomes `PENDING` again if a refund fails later. `state` gives the reason, as `docs/payments.md` explains, and `settlement` says how staff paid the refund by another method. The refunds of an offline payment are `DUE` until staff record their settlement, or `SET_OFF` if money was missing.
+
+        **Roles:** `CUSTOMER`, `CELLAR`, `SUPPORT`, `ACCOUNTING`, `ADMIN`.
+
+        **Problem codes:** 404 `ORDER_NOT_FOUND`.
       operationId: refundRefunds
       parameters:
       - in: path
@@ -4732,7 +6802,27 @@ paths:
       summary: List the refunds of an order
       tags:
       - Refund
+      x-problem-codes:
+      - 404 ORDER_NOT_FOUND
+      x-roles:
+      - CUSTOMER
+      - CELLAR
+      - SUPPORT
+      - ACCOUNTING
+      - ADMIN
     post:
+      description: |-
+        The refund is `PENDING` or `REFUNDED`, and its `delivery` is the part of the amount that is for the delivery. Only staff can read `reason`, and the customer gets `message`. The answer is `NOT_REFUNDABLE` if nothing was paid or the payment is disputed.
+
+        Without `amount`, the refund is what the lines cost, plus the delivery cost if they are the last ones of their box. Without `lines`, the refund lowers the price of the wine `forProductId`, of the delivery with `forDelivery: true`, or else of the whole order. Such an amount stays with the bottles that are kept, so it lowers a later refund only if these cost less.
+
+        Bottles that the customer is giving back are refunded first, which settles their withdrawal; `besideWithdrawals: true` says that the lines refer to other bottles. `returnReason` is the reason of a withdrawal, and applies to all lines. Without it, bottles that are being given back have the customer's reason, and others are the shop's fault. An `amount` that covers the lines in full also makes them the shop's fault.
+
+        An order that has not left ends with its last lines, and is refunded in full. With `CHANGED_MIND`, the delivery that the rest of its box needs is kept back as `keptForBox`.
+
+        **Roles:** `SUPPORT`, `ADMIN`.
+
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`, `OWN_ORDER`; 404 `ORDER_NOT_FOUND`; 409 `NOT_REFUNDABLE`, `REQUEST_IN_PROGRESS`; 422 `IDEMPOTENCY_KEY_REUSED`, `REFUND_TOO_LARGE`.
       operationId: refundRefund
       parameters:
       - in: path
@@ -4751,6 +6841,13 @@ paths:
       requestBody:
         content:
           application/json:
+            example:
+              lines:
+              - productId: 01a3f5c2-7b10-7c4e-9a31-5d2f8e6b1c07
+                quantity: 1
+              reason: Corked
+              message: We are sorry about this bottle.
+              restock: false
             schema:
               $ref: "#/components/schemas/NewRefund"
         required: true
@@ -4766,8 +6863,27 @@ paths:
       summary: Refund bottles or an amount
       tags:
       - Refund
+      x-problem-codes:
+      - 403 CONFLICT_OF_INTEREST
+      - 403 OWN_ORDER
+      - 404 ORDER_NOT_FOUND
+      - 409 NOT_REFUNDABLE
+      - 409 REQUEST_IN_PROGRESS
+      - 422 IDEMPOTENCY_KEY_REUSED
+      - 422 REFUND_TOO_LARGE
+      x-roles:
+      - SUPPORT
+      - ADMIN
   /api/orders/{id}/reinstatement:
     post:
+      description: |-
+        The answer comes after up to 5 s, and is a new order that has the wines, prices and money of the lapsed one. Read its `status`, because the saga can refuse it. `directPayment.reinstatedAs` and `reinstates` link the two, and a repeated call answers with the same order.
+
+        A refusal records nothing. A wine that is off sale causes `NO_STOCK_TO_REINSTATE`, too. The answer is `NOT_REINSTATABLE` if the order has not lapsed within the last 30 days, is on hold or is not covered by its money, if the stock cannot be looked up, or if its customer's account is deleted or blocked.
+
+        **Roles:** `CELLAR`, `SUPPORT`, `ADMIN`.
+
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`, `OWN_ORDER`; 404 `ORDER_NOT_FOUND`; 409 `NOT_REINSTATABLE`, `NO_STOCK_TO_REINSTATE`; 503 `SELLING_STOPPED`.
       operationId: reinstatementReinstate
       parameters:
       - in: path
@@ -4794,8 +6910,25 @@ paths:
       summary: Fill a lapsed order whose money has come late
       tags:
       - Reinstatement
+      x-problem-codes:
+      - 403 CONFLICT_OF_INTEREST
+      - 403 OWN_ORDER
+      - 404 ORDER_NOT_FOUND
+      - 409 NOT_REINSTATABLE
+      - 409 NO_STOCK_TO_REINSTATE
+      - 503 SELLING_STOPPED
+      x-roles:
+      - CELLAR
+      - SUPPORT
+      - ADMIN
   /api/orders/{id}/replacements:
     get:
+      description: |-
+        Each replacement is an order that names this one in `replaces`.
+
+        **Roles:** `CELLAR`, `SUPPORT`, `ACCOUNTING`, `ADMIN`.
+
+        **Problem codes:** 404 `ORDER_NOT_FOUND`.
       operationId: replacementReplacements
       parameters:
       - in: path
@@ -4818,7 +6951,20 @@ paths:
       summary: List the replacements of an order
       tags:
       - Replacement
+      x-problem-codes:
+      - 404 ORDER_NOT_FOUND
+      x-roles:
+      - CELLAR
+      - SUPPORT
+      - ACCOUNTING
+      - ADMIN
     post:
+      description: |-
+        The answer is a new order that costs nothing, goes to the same place, and names this order in `replaces`. It is `NOT_REPLACEABLE` if the order has not left the shop or is on hold, or if the bottles are refunded, being returned or being replaced. `NO_STOCK_TO_REPLACE` has `productId` and `available`, the units that are free of orders, backorders and sales.
+
+        **Roles:** `SUPPORT`, `ADMIN`.
+
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`, `OWN_ORDER`; 404 `ORDER_NOT_FOUND`; 409 `NOT_REPLACEABLE`, `NO_STOCK_TO_REPLACE`, `REQUEST_IN_PROGRESS`; 422 `IDEMPOTENCY_KEY_REUSED`.
       operationId: replacementPlace
       parameters:
       - in: path
@@ -4852,8 +6998,25 @@ paths:
       summary: Send bottles of an order again at no charge
       tags:
       - Replacement
+      x-problem-codes:
+      - 403 CONFLICT_OF_INTEREST
+      - 403 OWN_ORDER
+      - 404 ORDER_NOT_FOUND
+      - 409 NOT_REPLACEABLE
+      - 409 NO_STOCK_TO_REPLACE
+      - 409 REQUEST_IN_PROGRESS
+      - 422 IDEMPOTENCY_KEY_REUSED
+      x-roles:
+      - SUPPORT
+      - ADMIN
   /api/orders/{id}/shipment:
     delete:
+      description: |-
+        This is possible until the order is delivered or refunded. The order is `PREPARING` again.
+
+        **Roles:** `CELLAR`, `ADMIN`.
+
+        **Problem codes:** 403 `OWN_ORDER`; 404 `ORDER_NOT_FOUND`; 409 `FULFILMENT_NOT_POSSIBLE`, `WRONG_STATUS`.
       operationId: fulfilmentWithdraw
       parameters:
       - in: path
@@ -4874,7 +7037,27 @@ paths:
       summary: Withdraw a shipment that did not leave
       tags:
       - Fulfilment
+      x-problem-codes:
+      - 403 OWN_ORDER
+      - 404 ORDER_NOT_FOUND
+      - 409 FULFILMENT_NOT_POSSIBLE
+      - 409 WRONG_STATUS
+      x-roles:
+      - CELLAR
+      - ADMIN
     post:
+      description: |-
+        Each tracking number stands for one parcel. If one field contains several numbers of at least nine characters, it is split into those numbers. Until the order is delivered or refunded, another call with all numbers corrects the shipment or adds parcels, and sends a new mail. Shipping a box takes unpaid orders out of it, and they get their own delivery costs again.
+
+        - `ADDRESS_CHANGED` means that the address was changed after the payment, and the order is not packed.
+        - `CONTENTS_CHANGED` means that bottles were cancelled or refunded after the payment, and the order was not packed since.
+        - `BOX_NOT_PACKED` is the answer for a box until it is packed, and while one of its orders is `PAYING`.
+        - `REPLACEMENT_NOT_PAID_FOR` is the answer for a replacement of bottles that were refunded since, or whose payment is disputed.
+        - `TRACKING_NUMBER_IN_USE` needs `refuseUsedNumbers: true`. It has the `orderId` of an order for another customer or address that was sent under one of the numbers within 90 days.
+
+        **Roles:** `CELLAR`, `ADMIN`.
+
+        **Problem codes:** 403 `OWN_ORDER`; 404 `ORDER_NOT_FOUND`; 409 `ADDRESS_CHANGED`, `BOX_NOT_PACKED`, `CONTENTS_CHANGED`, `FULFILMENT_NOT_POSSIBLE`, `ORDER_ON_HOLD`, `REPLACEMENT_NOT_PAID_FOR`, `SHIPPING_STOPPED`, `TRACKING_NUMBER_IN_USE`, `WRONG_STATUS`.
       operationId: fulfilmentShip
       parameters:
       - in: path
@@ -4886,6 +7069,9 @@ paths:
       requestBody:
         content:
           application/json:
+            example:
+              carrier: CJ Logistics
+              trackingNumber: "612345678901"
             schema:
               $ref: "#/components/schemas/NewShipment"
         required: true
@@ -4901,8 +7087,29 @@ paths:
       summary: Record or correct the shipment of an order
       tags:
       - Fulfilment
+      x-problem-codes:
+      - 403 OWN_ORDER
+      - 404 ORDER_NOT_FOUND
+      - 409 ADDRESS_CHANGED
+      - 409 BOX_NOT_PACKED
+      - 409 CONTENTS_CHANGED
+      - 409 FULFILMENT_NOT_POSSIBLE
+      - 409 ORDER_ON_HOLD
+      - 409 REPLACEMENT_NOT_PAID_FOR
+      - 409 SHIPPING_STOPPED
+      - 409 TRACKING_NUMBER_IN_USE
+      - 409 WRONG_STATUS
+      x-roles:
+      - CELLAR
+      - ADMIN
   /api/orders/{id}/timeline:
     get:
+      description: |-
+        A customer can read only the timelines of their own orders. Each entry has the amount and the bottles as they were at its time. `detail` is in the member's language or, if that is not known, in the language of `Accept-Language`.
+
+        **Roles:** `CUSTOMER`, `CELLAR`, `SUPPORT`, `ACCOUNTING`, `ADMIN`.
+
+        **Problem codes:** 404 `ORDER_NOT_FOUND`.
       operationId: timelineTimeline
       parameters:
       - in: path
@@ -4925,8 +7132,24 @@ paths:
       summary: Get the timeline of an order
       tags:
       - Timeline
+      x-problem-codes:
+      - 404 ORDER_NOT_FOUND
+      x-roles:
+      - CUSTOMER
+      - CELLAR
+      - SUPPORT
+      - ACCOUNTING
+      - ADMIN
   /api/orders/{id}/way-to-pay:
     put:
+      description: |-
+        The order's customer or `SUPPORT` chooses an offline payment, `AT_PICKUP` or `TRANSFER`, and the order stays `NOTPAYED`. With `AT_PICKUP` the customer gets `pickupCode`, and the order cannot be sent. Groups and limits do not bind `SUPPORT`. After five choices, the answer is `WAY_NOT_OFFERED`.
+
+        Only the first choice moves `paymentDueAt`, and extensions are refused afterwards. The answer is 503 until the stock is held for longer. That choice needs a confirmed e-mail address: without one, the customer gets `EMAIL_NOT_CONFIRMED`, and `SUPPORT` gets `CUSTOMER_NOT_CONFIRMED`.
+
+        **Roles:** `CUSTOMER`, `CELLAR`, `SUPPORT`, `ADMIN`.
+
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`, `EMAIL_NOT_CONFIRMED`; 404 `ORDER_NOT_FOUND`; 409 `COUNTRY_NOT_SERVED`, `CUSTOMER_NOT_CONFIRMED`, `FULFILMENT_MISSING`, `FULFILMENT_NOT_POSSIBLE`, `NOT_PAYABLE`, `ORDERING_PAUSED`, `RESERVATION_LIMIT_REACHED`, `SHOP_CLOSED`, `TOTAL_ROSE`, `UNPAID_LIMIT_REACHED`, `WAY_NOT_OFFERED`; 410 `PAYMENT_WINDOW_CLOSED`; 503 `PAYMENT_UNAVAILABLE`, `SELLING_STOPPED`.
       operationId: directPaymentChoose
       parameters:
       - in: path
@@ -4953,8 +7176,37 @@ paths:
       summary: Choose to pay at pick-up or by transfer
       tags:
       - DirectPayment
+      x-problem-codes:
+      - 403 CONFLICT_OF_INTEREST
+      - 403 EMAIL_NOT_CONFIRMED
+      - 404 ORDER_NOT_FOUND
+      - 409 COUNTRY_NOT_SERVED
+      - 409 CUSTOMER_NOT_CONFIRMED
+      - 409 FULFILMENT_MISSING
+      - 409 FULFILMENT_NOT_POSSIBLE
+      - 409 NOT_PAYABLE
+      - 409 ORDERING_PAUSED
+      - 409 RESERVATION_LIMIT_REACHED
+      - 409 SHOP_CLOSED
+      - 409 TOTAL_ROSE
+      - 409 UNPAID_LIMIT_REACHED
+      - 409 WAY_NOT_OFFERED
+      - 410 PAYMENT_WINDOW_CLOSED
+      - 503 PAYMENT_UNAVAILABLE
+      - 503 SELLING_STOPPED
+      x-roles:
+      - CUSTOMER
+      - CELLAR
+      - SUPPORT
+      - ADMIN
   /api/orders/{id}/ways-to-pay:
     get:
+      description: |-
+        These are the payment methods that the shop and the order's sale offer to its customer, with the time to pay in each. `account` is present if a transfer is offered or was chosen. Paying with any other method gets `WAY_NOT_OFFERED` with `ways`.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 404 `ORDER_NOT_FOUND`.
       operationId: orderWaysList
       parameters:
       - in: path
@@ -4972,11 +7224,21 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: List the ways in which the caller may pay an order
+      summary: List the payment methods that the caller may use for an order
       tags:
       - OrderWays
+      x-problem-codes:
+      - 404 ORDER_NOT_FOUND
+      x-roles:
+      - CUSTOMER
   /api/orders/{id}/withdrawals:
     get:
+      description: |-
+        The order's customer and staff can read them. `until` is the deadline for further withdrawals.
+
+        **Roles:** `CUSTOMER`, `CELLAR`, `SUPPORT`, `ACCOUNTING`, `ADMIN`.
+
+        **Problem codes:** 404 `ORDER_NOT_FOUND`.
       operationId: withdrawalOfOrder
       parameters:
       - in: path
@@ -4997,7 +7259,21 @@ paths:
       summary: List the returns of an order
       tags:
       - Withdrawal
+      x-problem-codes:
+      - 404 ORDER_NOT_FOUND
+      x-roles:
+      - CUSTOMER
+      - CELLAR
+      - SUPPORT
+      - ACCOUNTING
+      - ADMIN
     post:
+      description: |-
+        The order's customer asks to return wine that was shipped or collected. `reason` is `CHANGED_MIND` (the default), or one of the shop's faults: `DAMAGED`, `FAULTY` and `WRONG_WINE`. There is no deadline until the delivery is recorded. A mail confirms the withdrawal with its date and time.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `NOT_FOUND`; 409 `NOT_WITHDRAWABLE`.
       operationId: withdrawalRequest
       parameters:
       - in: path
@@ -5024,8 +7300,18 @@ paths:
       summary: Announce that bottles are given back
       tags:
       - Withdrawal
+      x-problem-codes:
+      - 403 CONFLICT_OF_INTEREST
+      - 404 NOT_FOUND
+      - 409 NOT_WITHDRAWABLE
+      x-roles:
+      - CUSTOMER
   /api/payments/differences:
     get:
+      description: |-
+        `id` is the id of the order. A difference is listed until it is settled.
+
+        **Roles:** `SUPPORT`, `ACCOUNTING`, `ADMIN`.
       operationId: paymentDifferenceList
       parameters:
       - in: query
@@ -5064,8 +7350,16 @@ paths:
       summary: List the payments that differ from the provider's ledger
       tags:
       - PaymentDifference
+      x-roles:
+      - SUPPORT
+      - ACCOUNTING
+      - ADMIN
   /api/payments/disputes:
     get:
+      description: |-
+        The call lists the open disputes with the nearest deadline first or, with `orderId`, all disputes of that order.
+
+        **Roles:** `SUPPORT`, `ACCOUNTING`, `ADMIN`.
       operationId: disputeList
       parameters:
       - in: query
@@ -5110,8 +7404,18 @@ paths:
       summary: List disputed payments
       tags:
       - Dispute
+      x-roles:
+      - SUPPORT
+      - ACCOUNTING
+      - ADMIN
   /api/payments/disputes/{orderId}/decision:
     post:
+      description: |-
+        This records `LOST` or `CLOSED` if the provider does not report the decision.
+
+        **Roles:** `SUPPORT`, `ADMIN`.
+
+        **Problem codes:** 403 `OWN_ORDER`; 409 `NOT_DISPUTED`.
       operationId: disputeDecide
       parameters:
       - in: path
@@ -5134,8 +7438,20 @@ paths:
       summary: Record the bank's decision about a dispute
       tags:
       - Dispute
+      x-problem-codes:
+      - 403 OWN_ORDER
+      - 409 NOT_DISPUTED
+      x-roles:
+      - SUPPORT
+      - ADMIN
   /api/payments/notifications:
     post:
+      description: |-
+        The request has no token. A webhook with a wrong signature changes nothing. After a 503, the provider sends it again.
+
+        **Roles:** none; the call needs no token.
+
+        **Problem codes:** 401 `BAD_SIGNATURE`; 503 `PAYMENT_UNAVAILABLE`.
       operationId: paymentNotificationReceive
       requestBody:
         content:
@@ -5152,8 +7468,15 @@ paths:
       summary: Receive a signed webhook of the payment provider
       tags:
       - PaymentNotification
+      x-problem-codes:
+      - 401 BAD_SIGNATURE
+      - 503 PAYMENT_UNAVAILABLE
   /api/payments/refunds:
     get:
+      description: |-
+        The oldest refund comes first.
+
+        **Roles:** `SUPPORT`, `ACCOUNTING`, `ADMIN`.
       operationId: openRefundList
       parameters:
       - in: query
@@ -5207,8 +7530,18 @@ paths:
       summary: List the refunds that customers wait for
       tags:
       - OpenRefund
+      x-roles:
+      - SUPPORT
+      - ACCOUNTING
+      - ADMIN
   /api/payments/refunds/{id}/retry:
     post:
+      description: |-
+        The provider is asked once more, and the answer has the refund.
+
+        **Roles:** `SUPPORT`, `ADMIN`.
+
+        **Problem codes:** 403 `OWN_ORDER`; 404 `REFUND_NOT_FOUND`; 409 `REFUND_NOT_FAILED`.
       operationId: openRefundRetry
       parameters:
       - in: path
@@ -5229,8 +7562,21 @@ paths:
       summary: Ask the provider for a failed refund again
       tags:
       - OpenRefund
+      x-problem-codes:
+      - 403 OWN_ORDER
+      - 404 REFUND_NOT_FOUND
+      - 409 REFUND_NOT_FAILED
+      x-roles:
+      - SUPPORT
+      - ADMIN
   /api/payments/refunds/{id}/settlement:
     post:
+      description: |-
+        The refund has to be `FAILED` or `DUE`. The customer can read the text of `settlement`.
+
+        **Roles:** `SUPPORT`, `ADMIN`.
+
+        **Problem codes:** 403 `OWN_ORDER`; 404 `REFUND_NOT_FOUND`; 409 `REFUND_NOT_FAILED`.
       operationId: openRefundSettle
       parameters:
       - in: path
@@ -5257,8 +7603,19 @@ paths:
       summary: Record that staff have paid a refund in another way
       tags:
       - OpenRefund
+      x-problem-codes:
+      - 403 OWN_ORDER
+      - 404 REFUND_NOT_FOUND
+      - 409 REFUND_NOT_FAILED
+      x-roles:
+      - SUPPORT
+      - ADMIN
   /api/payments/second-payments:
     get:
+      description: |-
+        `state` is `REFUNDING`, `REFUNDED`, or `FAILED` if staff have to refund the charge at the provider.
+
+        **Roles:** `SUPPORT`, `ACCOUNTING`, `ADMIN`.
       operationId: secondPaymentList
       parameters:
       - in: query
@@ -5297,8 +7654,16 @@ paths:
       summary: List the online charges of orders that were paid at pick-up or by transfer
       tags:
       - SecondPayment
+      x-roles:
+      - SUPPORT
+      - ACCOUNTING
+      - ADMIN
   /api/payments/statement:
     get:
+      description: |-
+        The workbook covers at most a year. It lists each payment, refund, refund that staff paid, and chargeback on the day that its money moved, with net, VAT, gross, the country of the delivery address and the payment method. It also has their sums, their lines, and the money that staff have recorded.
+
+        **Roles:** `SUPPORT`, `ACCOUNTING`, `ADMIN`.
       operationId: statementStatement
       parameters:
       - in: query
@@ -5326,8 +7691,16 @@ paths:
       summary: Download the statement of payments and refunds
       tags:
       - Statement
+      x-roles:
+      - SUPPORT
+      - ACCOUNTING
+      - ADMIN
   /api/pickups:
     get:
+      description: |-
+        These orders are `READY`, or are paid at pick-up. The answer is 429 after 60 codes in 10 minutes.
+
+        **Roles:** `CELLAR`, `ADMIN`.
       operationId: fulfilmentUnder
       parameters:
       - in: query
@@ -5351,8 +7724,34 @@ paths:
       summary: Find the orders that wait under a pick-up code
       tags:
       - Fulfilment
+      x-roles:
+      - CELLAR
+      - ADMIN
   /api/products:
     get:
+      description: |-
+        `country` is a country's name in English, Korean or French, or its ISO code. `region` and `grape` can be in these languages too; a region also matches the regions within it, and a grape also matches its synonyms. `producer` is a wine's `producer` or `producerKo`. `vintage` is a year, or `NV`. `status` lists statuses with commas, and is `PUBLISHED` by default; only staff find wines in another status. `variantsOf` is the id of a wine, and finds its other sizes and vintages: the wines with the same producer, name, type and region.
+
+        `sort` is `name`, `nameKo`, `price`, `vintage`, `newest`, `featured` (featured wines first, then the newest) or `available` (fewest first). Put `-` before it or `,desc` after it to reverse the order. Without `sort`, the best match comes first.
+
+        Each word of `q` has to match a wine's name, producer, region, country, type, grapes, vintage, food pairings or critics, in English, Korean or French. If no wine matches, descriptions and tasting notes are searched too. Accents, capitals, punctuation, spaces and different Korean spellings of one sound (샤또, 샤토) make no difference. A wine is also found by the larger regions that contain its own (Pauillac by `bordeaux`), by the synonyms of its grapes (Shiraz by `syrah`), and by usual abbreviations such as `cab sav`, `CdP`, `NZ`, `St` and `GSM`. These phrases in `q` are filters:
+
+        - A price: `under 30`, `up to €29.99`, `over 50k`, `between 20 and 50`, `5만원 이하`, `3만원대`, `3~5만원`. An amount is in the major unit of the shop's currency, whichever currency it names. A bare number from 1900 to 2099 is a year.
+        - A size: `1.5L`, `375ml`, `75cl`, `6x750ml`.
+        - A blend of several years: `NV`, `non-vintage`, `논빈티지`.
+        - At least this score out of 100: `95+`, `95 points`, `95점 이상`.
+
+        The field `match` of the page says how the wines were found:
+
+        - `EXACT`: the wines match as described above, or nothing was found.
+        - `NEAR`: no wine has the words as typed. These wines match with one wrong letter in a word, or two in a long word. Numbers have to match exactly.
+        - `PARTIAL`: no wine has all the words, and these wines have the rarest of them. This needs `partial=true`.
+
+        For staff, `q` also finds the wines with that `sku` or `barcode`, which come first. If no wine has the words, it finds those whose `sku` contains `q`. With `Accept: text/csv`, staff get a file of all wines.
+
+        **Roles:** none; the call needs no token.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`.
       operationId: productSearch
       parameters:
       - in: query
@@ -5543,7 +7942,15 @@ paths:
       summary: Search the wines
       tags:
       - Product
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
     patch:
+      description: |-
+        `change` is a body of `PATCH /api/products/{id}`, and applies to at most 200 wines. If one of them is unknown or cannot be changed, no wine changes. Searches with `q` use changed texts after some seconds.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `PRODUCT_NOT_FOUND`; 409 `PRODUCT_OFFERED_OR_ORDERED`.
       operationId: productChangeAll
       requestBody:
         content:
@@ -5559,7 +7966,25 @@ paths:
       summary: Make the same change to many wines
       tags:
       - Product
+      x-problem-codes:
+      - 404 PRODUCT_NOT_FOUND
+      - 409 PRODUCT_OFFERED_OR_ORDERED
+      x-roles:
+      - ADMIN
     post:
+      description: |-
+        With `forSale: false`, the wine takes no orders yet. By default `status` is `PUBLISHED`, and `featured` is false.
+
+        - `price` and the stock refer to a pack of `packSize` bottles (1 by default), each of `bottleMl` millilitres (750 by default). `nonVintage` marks a blend of several years.
+        - `sku` is the merchant's own number, and must be unique. `lwin` has 7, 11, 16 or 18 digits, which must agree with the wine's other fields. `barcode` has 8, 12, 13 or 14 digits with a right check digit, and several wines may have the same one.
+        - `abv`, `region` and `grapes` are optional. A wine without them has `null`, `""` and `[]`.
+        - `country`, `region` (with commas between its parts), `grapes` and up to 20 foods in `pairings` can be entered in either language. `nameKo`, `producerKo`, `descriptionKo` and the other fields that end in `Ko` are optional Korean texts.
+        - `tastingNote` says how the wine looks, smells and tastes. `scores` has up to 10 scores, whose `outOf` is 100 by default.
+        - `allergens` and `ingredients` are optional texts. `energyKj`, `energyKcal`, `carbohydrate` and `sugars` are per 100 ml, the last two in grams.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 409 `REQUEST_IN_PROGRESS`; 422 `IDEMPOTENCY_KEY_REUSED`.
       operationId: productAdd
       parameters:
       - description: A repeated request with the same key has no second effect.
@@ -5572,6 +7997,18 @@ paths:
       requestBody:
         content:
           application/json:
+            example:
+              name: Merlot
+              producer: Example Estate
+              vintage: 2021
+              type: RED
+              country: France
+              region: Bordeaux
+              grapes:
+              - Merlot
+              price: 39000
+              initialStock: 120
+              sku: EX-MER-21
             schema:
               $ref: "#/components/schemas/NewProduct"
         required: true
@@ -5587,8 +8024,19 @@ paths:
       summary: Add a wine
       tags:
       - Product
+      x-problem-codes:
+      - 409 REQUEST_IN_PROGRESS
+      - 422 IDEMPOTENCY_KEY_REUSED
+      x-roles:
+      - ADMIN
   /api/products/countries:
     get:
+      description: |-
+        Only published wines count.
+
+        **Roles:** none; the call needs no token.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`.
       operationId: termCountries
       responses:
         "200":
@@ -5605,8 +8053,16 @@ paths:
       summary: List the countries that the shop has wines from
       tags:
       - Term
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
   /api/products/facets:
     get:
+      description: |-
+        The call takes the filters of `GET /api/products`, and `of` names the filter whose choices are wanted. `wines` is the number of wines that the search finds if that filter is set to `en` or `ko`; choices without wines are left out. `find` keeps the choices that have this text in a name. `content` has the first `size` of them (20 by default, at most 100). Vintages are sorted with the youngest first, sizes with the smallest first, and all other choices with the most wines first.
+
+        **Roles:** none; the call needs no token.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`.
       operationId: termFacet
       parameters:
       - in: query
@@ -5804,8 +8260,20 @@ paths:
       summary: "List the choices of a filter, with the numbers of their wines"
       tags:
       - Term
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
   /api/products/imports:
     post:
+      description: |-
+        The body is a file like that of `GET /api/products` with `Accept: text/csv`. This call is one transaction, so send thousands of changes to `POST /api/products/imports/jobs`. If any row is invalid, no row is stored, and the answer is 400 with the `row` and `field` of each error. `dryRun=true` stores nothing.
+
+        The columns are recognised by their titles, and the values are read as `POST /api/products/imports/preview` describes. Prices are also in minor units if their column has only digits. Names are taken as they are, and missing values are not filled in, so a new wine needs its `producer` and `initialStock`. Pairings and scores have semicolons between them: `James Suckling 95; Jancis Robinson 17.5/20`.
+
+        A row changes the wine that has its `id` or, failing that, its `sku`. Otherwise it changes the wine that has its barcode, its LWIN or its name and producer, together with the same vintage, bottle size and pack size. A row that matches no wine creates one. In a row without `id`, empty cells and `initialStock` do not change an existing wine, and an empty `forSale` never does. A row is invalid if it would turn a wine into another one, by changing its vintage, bottle size or pack size, or both its name and its producer. Only a row with the `id` of a wine that is neither offered nor ordered may do that.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 409 `IMPORT_RUNNING`, `PRODUCT_OFFERED_OR_ORDERED`, `REQUEST_IN_PROGRESS`; 422 `IDEMPOTENCY_KEY_REUSED`.
       operationId: productFileUpload
       parameters:
       - in: query
@@ -5840,8 +8308,19 @@ paths:
       summary: Import a file of wines
       tags:
       - ProductFile
+      x-problem-codes:
+      - 409 IMPORT_RUNNING
+      - 409 PRODUCT_OFFERED_OR_ORDERED
+      - 409 REQUEST_IN_PROGRESS
+      - 422 IDEMPOTENCY_KEY_REUSED
+      x-roles:
+      - ADMIN
   /api/products/imports/columns:
     post:
+      description: |-
+        The call changes nothing, and answers how the file would be read. It lists all fields that a list of wines can have.
+
+        **Roles:** `ADMIN`.
       operationId: importColumns
       parameters:
       - description: "The row with the titles, from 1; 0 if the file has none"
@@ -5880,8 +8359,14 @@ paths:
       summary: Show the columns of a list of wines
       tags:
       - Import
+      x-roles:
+      - ADMIN
   /api/products/imports/jobs:
     get:
+      description: |-
+        The answer has the latest ten imports, newest first.
+
+        **Roles:** `ADMIN`.
       operationId: importAll
       responses:
         "200":
@@ -5897,7 +8382,15 @@ paths:
       summary: List the latest imports of wines
       tags:
       - Import
+      x-roles:
+      - ADMIN
     post:
+      description: |-
+        The call takes the file and the parameters of `POST /api/products/imports/preview`. The rows without faults are stored in the background, and only one import runs at a time. With `asDrafts=true`, the new wines that would be published are held back as drafts, which `drafts` counts.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 409 `IMPORT_RUNNING`, `REQUEST_IN_PROGRESS`; 422 `IDEMPOTENCY_KEY_REUSED`.
       operationId: importStart
       parameters:
       - description: "The row with the titles, from 1; 0 if the file has none"
@@ -6032,8 +8525,20 @@ paths:
       summary: Start the import of a list of wines
       tags:
       - Import
+      x-problem-codes:
+      - 409 IMPORT_RUNNING
+      - 409 REQUEST_IN_PROGRESS
+      - 422 IDEMPOTENCY_KEY_REUSED
+      x-roles:
+      - ADMIN
   /api/products/imports/jobs/{id}:
     get:
+      description: |-
+        `status` is `RUNNING`, `DONE` or `CANCELLED`, unless the import is being published or has been undone. `waiting` counts the rows that are not stored yet, and `endedAt` is absent while work goes on.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `NOT_FOUND`.
       operationId: importOne
       parameters:
       - in: path
@@ -6054,8 +8559,18 @@ paths:
       summary: Get the progress of an import of wines
       tags:
       - Import
+      x-problem-codes:
+      - 404 NOT_FOUND
+      x-roles:
+      - ADMIN
   /api/products/imports/jobs/{id}/cancellation:
     post:
+      description: |-
+        The rows that the import has already stored are kept. An import that has ended does not change. The call also stops a publication or a reversal.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `NOT_FOUND`.
       operationId: importCancel
       parameters:
       - in: path
@@ -6076,8 +8591,18 @@ paths:
       summary: Stop an import of wines
       tags:
       - Import
+      x-problem-codes:
+      - 404 NOT_FOUND
+      x-roles:
+      - ADMIN
   /api/products/imports/jobs/{id}/kept-wines:
     get:
+      description: |-
+        `fields` are those that were not undone, and are empty for a new wine.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `NOT_FOUND`.
       operationId: importKept
       parameters:
       - in: path
@@ -6100,8 +8625,18 @@ paths:
       summary: List the wines of an import that could not be undone
       tags:
       - Import
+      x-problem-codes:
+      - 404 NOT_FOUND
+      x-roles:
+      - ADMIN
   /api/products/imports/jobs/{id}/publication:
     post:
+      description: |-
+        The import is `PUBLISHING` until its drafts are published. An undone import does not change. The answer is `IMPORT_RUNNING` during other work on any import.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `NOT_FOUND`; 409 `IMPORT_RUNNING`.
       operationId: importPublish
       parameters:
       - in: path
@@ -6122,8 +8657,39 @@ paths:
       summary: Publish the wines that an import has held back as drafts
       tags:
       - Import
+      x-problem-codes:
+      - 404 NOT_FOUND
+      - 409 IMPORT_RUNNING
+      x-roles:
+      - ADMIN
   /api/products/imports/jobs/{id}/remarks:
     get:
+      description: |-
+        A row with a fault is left out. These codes are faults:
+
+        - `MISSING`, `INVALID`: the cell is empty or not allowed. `message` says what is allowed.
+        - `OTHER_CURRENCY`: the price names another currency, or has decimals in a currency without any, and there is no `priceFactor`.
+        - `OPEN_QUESTION`: the cell has no certain reading, and its question has no answer.
+        - `SKIPPED`: a word of the row has the answer `SKIP`, as those for beer and spirits have by default.
+        - `LOST_LETTERS`: the cell has the replacement character U+FFFD.
+        - `UNKNOWN_ID`, `AMBIGUOUS`, `DUPLICATE`: no wine has the id, several wines match, or an earlier row, whose number is in `value`, describes the same wine.
+        - `OTHER_WINE`, `WINE_IN_USE`: the row would turn a wine into another one. In a row without an id, another name, producer or type is enough for that.
+        - `CHANGED_MEANWHILE`: the wine was deleted, or its `sku` was taken, while the job ran.
+
+        A row with only warnings is imported. These codes are warnings:
+
+        - `UNLIKELY`, `UNKNOWN_COUNTRY`, `EXTRA_CELLS`: the row is imported as it is written.
+        - `CHECK_DIGIT`: the barcode is imported, but its check digit is wrong.
+        - `CONTRADICTED`: the name or another cell states another value. A variant counts before a column, and a column before the name.
+        - `INFERRED`: no cell states the field, and `value` is assumed.
+        - `IGNORED`: the wine is imported without the value, such as an unreadable barcode or a negative stock.
+        - `NO_PRODUCER`: the name is also taken as the producer.
+        - `NEW_NUMBER`: the row is another vintage or size of the wine that already has its `sku`. It is added as a new wine, whose `sku` is given in `value`.
+        - `STOCK_KEPT`: the shop already has the wine, so the row's quantity does not change its stock.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `NOT_FOUND`.
       operationId: importRemarks
       parameters:
       - in: path
@@ -6146,8 +8712,18 @@ paths:
       summary: List the rows of an import that have faults or warnings
       tags:
       - Import
+      x-problem-codes:
+      - 404 NOT_FOUND
+      x-roles:
+      - ADMIN
   /api/products/imports/jobs/{id}/reversal:
     post:
+      description: |-
+        The import is `UNDOING` and then `UNDONE`. Its new wines are deleted, and each field that it has changed gets its former value, unless it was changed again since. `undone` counts the wines that are undone completely, and `kept` the others. A repeated call checks only the kept ones again. The answer is `IMPORT_RUNNING` during other work on any import.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `NOT_FOUND`; 409 `IMPORT_RUNNING`.
       operationId: importUndo
       parameters:
       - in: path
@@ -6168,8 +8744,30 @@ paths:
       summary: Undo an import of wines
       tags:
       - Import
+      x-problem-codes:
+      - 404 NOT_FOUND
+      - 409 IMPORT_RUNNING
+      x-roles:
+      - ADMIN
   /api/products/imports/preview:
     post:
+      description: |-
+        The call changes nothing. `withoutSize` counts the new wines for which 750 ml is assumed. `examples` has the first 100 new wines and the first 1,000 changed ones.
+
+        The body is a file. Its fields are the columns of the shop's own file, with `shopId` for `id`, and some that only complete another field, such as `subregion`. It needs a column for `name`, `shopId`, `sku`, `barcode` or `lwin`. Columns are also guessed from their values, and each attribute of a WooCommerce export gets a column after the file's last. `docs/merchant/wines.md` says how values are read, and how a row is matched to a wine.
+
+        The parameters `producer`, `type`, `country`, `bottleMl`, `price` (in minor units), `initialStock` and `forSale` give a value to the new wines whose row has none. `priceFactor` multiplies the file's prices. Unknown parameters are refused. Prices in a file are in major units: `22.99`. They are in minor units if their column has exactly the title `price` and the file has the shop's ids or the column `nonVintage`, as the shop's own file does.
+
+        Each column has one of the `readings`, with numbers as the shop's own file has them. A question without `answer` is open, and its `rows` are left out. A field lists at most 150 questions, the open ones first. The parameter `answers=id:value,id:value` answers questions or changes their answers, and a job remembers them for files with the same titles. An answer that is not among the `options` gets 400. These are the kinds of question:
+
+        - `DECIMAL_MARK`: `POINT` or `COMMA`.
+        - `UNIT`: `ML`, `CL` or `L` for sizes, `MAJOR` or `MINOR` for prices, and `PERCENT` or `FRACTION` for alcohol.
+        - `PRICE_PER`: `CASE` sells the case that a row names at the row's price, and `BOTTLE` sells single bottles at that price.
+        - `WORD`: a value of the field, `NONE` if the `word` says nothing about it, or `SKIP` to leave its rows out.
+
+        `GET /api/products/imports/jobs/{id}/remarks` explains the remarks.
+
+        **Roles:** `ADMIN`.
       operationId: importPreview
       parameters:
       - description: "The row with the titles, from 1; 0 if the file has none"
@@ -6291,8 +8889,14 @@ paths:
       summary: Show what the import of a list of wines would do
       tags:
       - Import
+      x-roles:
+      - ADMIN
   /api/products/shortages:
     get:
+      description: |-
+        These are the wines of which the point of sale has sold paid bottles, each with its newest 1,000 paid orders that are still in the shop. An order that lacks bottles has the `hold` `SHORT`, so packing, shipping and handing over get `ORDER_ON_HOLD`. The shortage falls when bottles come in, or when any of these orders gives some up.
+
+        **Roles:** `CELLAR`, `SUPPORT`, `ADMIN`.
       operationId: shortageShortages
       responses:
         "200":
@@ -6308,8 +8912,16 @@ paths:
       summary: List the wines of which paid orders are short
       tags:
       - Shortage
+      x-roles:
+      - CELLAR
+      - SUPPORT
+      - ADMIN
   /api/products/sku-lookups:
     post:
+      description: |-
+        The answer has those of the requested wines that have an SKU. A request can name at most 1,000 wines.
+
+        **Roles:** `CELLAR`, `SUPPORT`, `ACCOUNTING`, `ADMIN`.
       operationId: skuLookupSkus
       requestBody:
         content:
@@ -6331,8 +8943,17 @@ paths:
       summary: Look up the merchant's own numbers of wines
       tags:
       - SkuLookup
+      x-roles:
+      - CELLAR
+      - SUPPORT
+      - ACCOUNTING
+      - ADMIN
   /api/products/stock-updates:
     post:
+      description: |-
+        A point of sale reports up to 200 lines, as `docs/integrations.md` describes. The `kind` `DIFFERENCES` needs a `reference`, and `COUNT` needs an `at` that is not in the future. `taking` says where the units of a decrease come from. A count gets 503 while order-service does not answer.
+
+        **Roles:** `CELLAR`, `ADMIN`.
       operationId: stockUpdateLines
       parameters:
       - in: query
@@ -6344,6 +8965,12 @@ paths:
       requestBody:
         content:
           application/json:
+            example:
+              kind: DIFFERENCES
+              reference: receipt-1042
+              lines:
+              - sku: EX-MER-21
+                quantity: -2
             schema:
               $ref: "#/components/schemas/StockUpdate"
         required: true
@@ -6360,8 +8987,15 @@ paths:
         \ stock"
       tags:
       - StockUpdate
+      x-roles:
+      - CELLAR
+      - ADMIN
   /api/products/stock-updates/files:
     post:
+      description: |-
+        This works like `POST /api/products/stock-updates`, but the lines come from a file, which `docs/integrations.md` describes. `kind` can also be `SALES`.
+
+        **Roles:** `CELLAR`, `ADMIN`.
       operationId: stockUpdateFile
       parameters:
       - description: "The row with the titles, from 1; 0 if the file has none"
@@ -6426,8 +9060,15 @@ paths:
       summary: "Record the sales, the differences or the count of a stock file"
       tags:
       - StockUpdate
+      x-roles:
+      - CELLAR
+      - ADMIN
   /api/products/stock-updates/files/columns:
     post:
+      description: |-
+        The call changes nothing, and answers how the file would be read.
+
+        **Roles:** `CELLAR`, `ADMIN`.
       operationId: stockUpdateColumns
       parameters:
       - description: "The row with the titles, from 1; 0 if the file has none"
@@ -6466,8 +9107,15 @@ paths:
       summary: Show the columns of a stock file
       tags:
       - StockUpdate
+      x-roles:
+      - CELLAR
+      - ADMIN
   /api/products/stock/unclaimed:
     get:
+      description: |-
+        For up to 100 wines, the answer has the units that a new order could have if the wine were for sale. Unknown ids are left out.
+
+        **Roles:** `CELLAR`, `ADMIN`.
       operationId: productUnclaimed
       parameters:
       - in: query
@@ -6494,8 +9142,17 @@ paths:
       summary: "Count the free units of wines, also of those that are not for sale"
       tags:
       - Product
+      x-roles:
+      - CELLAR
+      - ADMIN
   /api/products/suggestions:
     get:
+      description: |-
+        `terms` has up to 3 grapes, regions, countries and foods of the shop's wines that begin with `q`, and `wines` has the 5 best matches.
+
+        **Roles:** none; the call needs no token.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`.
       operationId: termSuggestions
       parameters:
       - in: query
@@ -6518,8 +9175,16 @@ paths:
       summary: Suggest terms and wines for the beginning of a search
       tags:
       - Term
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
   /api/products/terms:
     get:
+      description: |-
+        The lists include the merchant's own terms.
+
+        **Roles:** none; the call needs no token.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`.
       operationId: termTerms
       responses:
         "200":
@@ -6534,8 +9199,14 @@ paths:
       summary: "List the translated countries, regions, grapes, foods and critics"
       tags:
       - Term
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
   /api/products/terms/missing:
     get:
+      description: |-
+        The most frequent name comes first.
+
+        **Roles:** `ADMIN`.
       operationId: ownTermMissing
       parameters:
       - in: query
@@ -6574,8 +9245,14 @@ paths:
       summary: List the names in wines that are not translated
       tags:
       - OwnTerm
+      x-roles:
+      - ADMIN
   /api/products/terms/own:
     get:
+      description: |-
+        These terms add to the built-in ones, or replace them.
+
+        **Roles:** `ADMIN`.
       operationId: ownTermList
       parameters:
       - in: query
@@ -6614,7 +9291,13 @@ paths:
       summary: List the merchant's own terms
       tags:
       - OwnTerm
+      x-roles:
+      - ADMIN
     put:
+      description: |-
+        The term replaces any term, whether the merchant's or built in, that has the same kind and English name. `others` are further spellings. `under` names a listed term: the larger region, the kind of food, or the usual name of the same grape or critic. The answer is 400 if `en` or `ko` is the name of another term. Wines and filters use the term within a second, and searches with `q` use it after some seconds.
+
+        **Roles:** `ADMIN`.
       operationId: ownTermSave
       requestBody:
         content:
@@ -6634,8 +9317,14 @@ paths:
       summary: "Add a term, or change its translation"
       tags:
       - OwnTerm
+      x-roles:
+      - ADMIN
   /api/products/terms/own/{id}:
     delete:
+      description: |-
+        The call can be repeated.
+
+        **Roles:** `ADMIN`.
       operationId: ownTermDelete
       parameters:
       - in: path
@@ -6652,8 +9341,16 @@ paths:
       summary: Delete one of the merchant's own terms
       tags:
       - OwnTerm
+      x-roles:
+      - ADMIN
   /api/products/{id}:
     delete:
+      description: |-
+        The wine is deleted with its stock and ledger. It must not be in a sale event, and `PRODUCT_AT_FACTORY` means that it was requested from the supplier or delivered by it.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `PRODUCT_NOT_FOUND`; 409 `PRODUCT_AT_FACTORY`, `PRODUCT_IN_EVENT`, `PRODUCT_ORDERED`.
       operationId: productDelete
       parameters:
       - in: path
@@ -6670,7 +9367,29 @@ paths:
       summary: Delete a wine that was never ordered
       tags:
       - Product
+      x-problem-codes:
+      - 404 PRODUCT_NOT_FOUND
+      - 409 PRODUCT_AT_FACTORY
+      - 409 PRODUCT_IN_EVENT
+      - 409 PRODUCT_ORDERED
+      x-roles:
+      - ADMIN
     get:
+      description: |-
+        A draft is not found, unless staff ask, or it is or was in a sale event, or is in an open or paid order. A wine that is not published is left out of lists, choices, suggestions and countries, and is treated like one that is off sale: it has `forSale: false` and `available: 0`. The `forSale` that was last sent applies again when it is published.
+
+        - `price` and the stock refer to a pack of `packSize` bottles, each of `bottleMl` millilitres.
+        - While a wine has backorders, `available` counts only the bottles that were free when the first of them was placed. Bottles that become free later go to the backorders.
+        - For 20 days after a price cut, `priceBefore` is the lowest price of the 20 days before the cut. It is null unless at least one of the prices in those 20 days applied for a whole day while the wine was on sale.
+        - `title` names a wine wherever the shop shows it: producer, name, vintage, and the size unless that is one bottle of 750 ml. Words that producer and name share are not repeated. `titleKo` is the same for Korean readers. Both follow from the other fields, and cannot be set.
+        - `country`, `region` and `grapes` are returned as they were entered. `localized.en` and `localized.ko` have their translations, the translated `pairings`, and in `critics` the name of each score's critic. A name that is not among the terms is not translated.
+        - A shop with a further language has the same fields for it, such as `nameJa`, `titleJa`, `localized.ja`, and `ja` in terms and choices. The lines of its orders have `nameJa`, too, if the wine is translated.
+
+        `POST /api/products` describes the other fields.
+
+        **Roles:** none; the call needs no token.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `PRODUCT_NOT_FOUND`.
       operationId: productOne
       parameters:
       - in: path
@@ -6692,7 +9411,20 @@ paths:
       summary: Get a wine
       tags:
       - Product
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
+      - 404 PRODUCT_NOT_FOUND
     patch:
+      description: |-
+        Fields that are left out keep their values, and a list is replaced as a whole. `null`, `""` and `[]` remove `abv`, `region` and `grapes`, and `priceBefore: null` ends the display of a price cut. A new barcode needs a right check digit.
+
+        With `forSale: false`, new orders are refused at once, except those of sale events. Existing orders continue, and `openOrders` has the ids of those that are unpaid, backordered or not yet sent.
+
+        While the wine is in a sale event or in an order, even one that was sent, a change of its vintage, `bottleMl` or `packSize` gets `PRODUCT_OFFERED_OR_ORDERED` with those `fields`. A missing year can always be entered.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `PRODUCT_NOT_FOUND`; 409 `PRODUCT_OFFERED_OR_ORDERED`.
       operationId: productChange
       parameters:
       - in: path
@@ -6704,6 +9436,8 @@ paths:
       requestBody:
         content:
           application/json:
+            example:
+              price: 36000
             schema:
               $ref: "#/components/schemas/ProductChange"
         required: true
@@ -6719,8 +9453,19 @@ paths:
       summary: Change a wine
       tags:
       - Product
+      x-problem-codes:
+      - 404 PRODUCT_NOT_FOUND
+      - 409 PRODUCT_OFFERED_OR_ORDERED
+      x-roles:
+      - ADMIN
   /api/products/{id}/corrections:
     post:
+      description: |-
+        A negative quantity writes bottles off. If fewer bottles than that are free, the answer is `STOCK_HELD` with `onHand`, `held` and the ids of the `orders` that hold them. Bottles of an open sale event are written off with `POST /api/events/{id}/write-offs`.
+
+        **Roles:** `CELLAR`, `ADMIN`.
+
+        **Problem codes:** 404 `PRODUCT_NOT_FOUND`; 409 `REQUEST_IN_PROGRESS`, `STOCK_HELD`; 422 `IDEMPOTENCY_KEY_REUSED`.
       operationId: stockCorrect
       parameters:
       - in: path
@@ -6754,8 +9499,22 @@ paths:
       summary: Correct the stock of a wine
       tags:
       - Stock
+      x-problem-codes:
+      - 404 PRODUCT_NOT_FOUND
+      - 409 REQUEST_IN_PROGRESS
+      - 409 STOCK_HELD
+      - 422 IDEMPOTENCY_KEY_REUSED
+      x-roles:
+      - CELLAR
+      - ADMIN
   /api/products/{id}/movements:
     get:
+      description: |-
+        The newest movement of the inventory comes first. `recordedBy` names the member of staff or the API key that entered it.
+
+        **Roles:** `CELLAR`, `ADMIN`.
+
+        **Problem codes:** 404 `PRODUCT_NOT_FOUND`.
       operationId: stockMovements
       parameters:
       - in: path
@@ -6804,8 +9563,17 @@ paths:
       summary: List the stock movements of a wine
       tags:
       - Stock
+      x-problem-codes:
+      - 404 PRODUCT_NOT_FOUND
+      x-roles:
+      - CELLAR
+      - ADMIN
   /api/products/{id}/photo:
     delete:
+      description: |-
+        The second of the wine's `photos` takes its place.
+
+        **Roles:** `ADMIN`.
       operationId: photoRemove
       parameters:
       - in: path
@@ -6822,7 +9590,15 @@ paths:
       summary: Remove the first photo of a wine
       tags:
       - Photo
+      x-roles:
+      - ADMIN
     put:
+      description: |-
+        The body is a JPEG or PNG file of at most 4 million pixels. It is published without its metadata at the address in the wine's `photo`. Each new photo gets a new address.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `PRODUCT_NOT_FOUND`; 422 `UNREADABLE_PHOTO`.
       operationId: photoReplace
       parameters:
       - in: path
@@ -6846,8 +9622,19 @@ paths:
       summary: Upload or replace the first photo of a wine
       tags:
       - Photo
+      x-problem-codes:
+      - 404 PRODUCT_NOT_FOUND
+      - 422 UNREADABLE_PHOTO
+      x-roles:
+      - ADMIN
   /api/products/{id}/photo/{hash}:
     delete:
+      description: |-
+        The call can be repeated.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `PRODUCT_NOT_FOUND`.
       operationId: photoRemoveOne
       parameters:
       - in: path
@@ -6869,7 +9656,17 @@ paths:
       summary: Remove a photo of a wine
       tags:
       - Photo
+      x-problem-codes:
+      - 404 PRODUCT_NOT_FOUND
+      x-roles:
+      - ADMIN
     get:
+      description: |-
+        A wine's `photo` and `photos` have these addresses. Each new photo gets a new address, so the answer can be cached.
+
+        **Roles:** none; the call needs no token.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `NOT_FOUND`.
       operationId: photoOne
       parameters:
       - in: path
@@ -6901,8 +9698,17 @@ paths:
       summary: Get a photo of a wine
       tags:
       - Photo
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
+      - 404 NOT_FOUND
   /api/products/{id}/photo/{hash}/first:
     post:
+      description: |-
+        The photo moves to the front of `photos`.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `NOT_FOUND`, `PRODUCT_NOT_FOUND`.
       operationId: photoPutFirst
       parameters:
       - in: path
@@ -6924,8 +9730,19 @@ paths:
       summary: Make a photo the first one of its wine
       tags:
       - Photo
+      x-problem-codes:
+      - 404 NOT_FOUND
+      - 404 PRODUCT_NOT_FOUND
+      x-roles:
+      - ADMIN
   /api/products/{id}/photos:
     post:
+      description: |-
+        The body is a JPEG or PNG file of at most 4 million pixels. It is added at the end of the wine's `photos`, unless the wine has it already. A wine can have 8 photos.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `PRODUCT_NOT_FOUND`; 409 `TOO_MANY_PHOTOS`; 422 `UNREADABLE_PHOTO`.
       operationId: photoAdd
       parameters:
       - in: path
@@ -6949,8 +9766,20 @@ paths:
       summary: Add a photo to those of a wine
       tags:
       - Photo
+      x-problem-codes:
+      - 404 PRODUCT_NOT_FOUND
+      - 409 TOO_MANY_PHOTOS
+      - 422 UNREADABLE_PHOTO
+      x-roles:
+      - ADMIN
   /api/products/{id}/receipts:
     post:
+      description: |-
+        Sending the same `reference` again changes nothing. With `eventId`, the units are kept for that event until it ends, and do not go to the wine's backorders. The event has to be planned or open for this wine, and sells units beyond its `quantity` only after that quantity has been raised.
+
+        **Roles:** `CELLAR`, `ADMIN`.
+
+        **Problem codes:** 404 `PRODUCT_NOT_FOUND`; 409 `EVENT_NOT_PLANNED`.
       operationId: stockReceive
       parameters:
       - in: path
@@ -6977,8 +9806,20 @@ paths:
       summary: Receive bottles into the stock
       tags:
       - Stock
+      x-problem-codes:
+      - 404 PRODUCT_NOT_FOUND
+      - 409 EVENT_NOT_PLANNED
+      x-roles:
+      - CELLAR
+      - ADMIN
   /api/products/{id}/restock-subscription:
     delete:
+      description: |-
+        The call can be repeated.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`.
       operationId: restockSubscriptionUnsubscribe
       parameters:
       - in: path
@@ -6995,7 +9836,17 @@ paths:
       summary: End the restock notice for a wine
       tags:
       - RestockSubscription
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
+      x-roles:
+      - CUSTOMER
     get:
+      description: |-
+        `subscribed` is false once the notice has ended.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`.
       operationId: restockSubscriptionFind
       parameters:
       - in: path
@@ -7016,7 +9867,17 @@ paths:
       summary: Find out whether the customer has a restock notice for a wine
       tags:
       - RestockSubscription
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
+      x-roles:
+      - CUSTOMER
     put:
+      description: |-
+        The customer gets a mail each time the wine becomes available again. The notice ends when the customer orders the wine, after 3 mails, or with `DELETE`. A customer can have 1,000 notices. The call can be repeated.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 409 `TOO_MANY_SUBSCRIPTIONS`.
       operationId: restockSubscriptionSubscribe
       parameters:
       - in: path
@@ -7033,8 +9894,19 @@ paths:
       summary: Ask for a mail when a wine is back
       tags:
       - RestockSubscription
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
+      - 409 TOO_MANY_SUBSCRIPTIONS
+      x-roles:
+      - CUSTOMER
   /api/products/{id}/stock:
     get:
+      description: |-
+        `allotted` is the part of `held` that planned and open sale events still have to sell.
+
+        **Roles:** `CELLAR`, `ADMIN`.
+
+        **Problem codes:** 404 `PRODUCT_NOT_FOUND`.
       operationId: stockStock
       parameters:
       - in: path
@@ -7055,8 +9927,17 @@ paths:
       summary: Get the stock of a wine
       tags:
       - Stock
+      x-problem-codes:
+      - 404 PRODUCT_NOT_FOUND
+      x-roles:
+      - CELLAR
+      - ADMIN
   /api/release-reminders:
     get:
+      description: |-
+        The next release comes first.
+
+        **Roles:** `CUSTOMER`.
       operationId: releaseReminderAll
       responses:
         "200":
@@ -7072,8 +9953,14 @@ paths:
       summary: List the releases that the customer will be reminded of
       tags:
       - ReleaseReminder
+      x-roles:
+      - CUSTOMER
   /api/replenishments:
     get:
+      description: |-
+        The newest request comes first. `attempts` counts the calls that were made to the supplier.
+
+        **Roles:** `CELLAR`, `ADMIN`.
       operationId: replenishmentList
       parameters:
       - in: query
@@ -7128,8 +10015,15 @@ paths:
       summary: List the requests to the factory
       tags:
       - Replenishment
+      x-roles:
+      - CELLAR
+      - ADMIN
   /api/reports/sales:
     get:
+      description: |-
+        All figures count as the payment statement does. The period is at most a year. `eventId` keeps only the orders of a release or an allocation, and then the period may be left out. Each list is cut to the `limit` rows with the highest `gross`. The limit is 100 by default, and at most 10,000. A former customer has no `name`. With the media type of `.xlsx`, the answer is a workbook with all rows.
+
+        **Roles:** `SUPPORT`, `ACCOUNTING`, `ADMIN`.
       operationId: salesReportSales
       parameters:
       - in: query
@@ -7177,8 +10071,16 @@ paths:
       summary: "Report what was sold, by wine, customer, release and day"
       tags:
       - SalesReport
+      x-roles:
+      - SUPPORT
+      - ACCOUNTING
+      - ADMIN
   /api/restock-subscriptions:
     get:
+      description: |-
+        The newest notice comes first.
+
+        **Roles:** `CUSTOMER`.
       operationId: restockSubscriptionAll
       responses:
         "200":
@@ -7194,8 +10096,16 @@ paths:
       summary: List the customer's restock notices
       tags:
       - RestockSubscription
+      x-roles:
+      - CUSTOMER
   /api/restock-subscriptions/unsubscribe:
     get:
+      description: |-
+        The answer is an HTML page that asks for confirmation. Nothing changes.
+
+        **Roles:** none; the call needs no token.
+
+        **Problem codes:** 400 `INVALID_LINK`.
       operationId: unsubscribeAsk
       parameters:
       - in: query
@@ -7216,7 +10126,15 @@ paths:
       summary: Get the page that offers to end a restock notice
       tags:
       - Unsubscribe
+      x-problem-codes:
+      - 400 INVALID_LINK
     post:
+      description: |-
+        This is the one-click unsubscribe of RFC 8058, which pages of any origin may send, and which can be repeated. It also prevents new notices for that wine until the customer's next `PUT`. The answer is an HTML page.
+
+        **Roles:** none; the call needs no token.
+
+        **Problem codes:** 400 `INVALID_LINK`.
       operationId: unsubscribeUnsubscribe
       parameters:
       - in: query
@@ -7237,8 +10155,14 @@ paths:
       summary: End a restock notice by the link in its mail
       tags:
       - Unsubscribe
+      x-problem-codes:
+      - 400 INVALID_LINK
   /api/sagas:
     get:
+      description: |-
+        The newest saga comes first, and those that ended more than 90 days ago are not listed. `q` is an order's id or its last eight characters, a customer's or a product's id, a coupon code, or a part of a wine's name or of the reason for a cancellation. A line has `left`, its remaining quantity, once some of its bottles were cancelled or refunded.
+
+        **Roles:** `ADMIN`.
       operationId: sagaSearch
       parameters:
       - in: query
@@ -7322,8 +10246,14 @@ paths:
       summary: Search the sagas
       tags:
       - Saga
+      x-roles:
+      - ADMIN
   /api/sagas/summary:
     get:
+      description: |-
+        The sagas that ended are counted for each minute of the last hour.
+
+        **Roles:** `ADMIN`.
       operationId: sagaSummary
       responses:
         "200":
@@ -7337,8 +10267,16 @@ paths:
       summary: "Count the open sagas, and those that have just ended"
       tags:
       - Saga
+      x-roles:
+      - ADMIN
   /api/sagas/{orderId}:
     get:
+      description: |-
+        The messages of the log follow `docs/asyncapi.yaml`. After 90 days, the log has only the entries of the timeline.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `ORDER_NOT_FOUND`.
       operationId: sagaFind
       parameters:
       - in: path
@@ -7359,8 +10297,18 @@ paths:
       summary: "Get the saga of an order, with its log"
       tags:
       - Saga
+      x-problem-codes:
+      - 404 ORDER_NOT_FOUND
+      x-roles:
+      - ADMIN
   /api/sagas/{orderId}/cancel:
     post:
+      description: |-
+        The customer gets `message`. `GET /api/sagas/{orderId}/preview` shows the effect beforehand. `WRONG_STATUS` has the saga's `state`.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `ORDER_NOT_FOUND`; 409 `WRONG_STATUS`.
       operationId: sagaCancel
       parameters:
       - in: path
@@ -7387,8 +10335,19 @@ paths:
       summary: Cancel an order at its saga
       tags:
       - Saga
+      x-problem-codes:
+      - 404 ORDER_NOT_FOUND
+      - 409 WRONG_STATUS
+      x-roles:
+      - ADMIN
   /api/sagas/{orderId}/pause:
     post:
+      description: |-
+        `GET /api/sagas/{orderId}/preview` shows the effect beforehand. `WRONG_STATUS` has the saga's `state`.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `ORDER_NOT_FOUND`; 409 `WRONG_STATUS`.
       operationId: sagaPause
       parameters:
       - in: path
@@ -7414,8 +10373,19 @@ paths:
       summary: Pause a saga
       tags:
       - Saga
+      x-problem-codes:
+      - 404 ORDER_NOT_FOUND
+      - 409 WRONG_STATUS
+      x-roles:
+      - ADMIN
   /api/sagas/{orderId}/preview:
     get:
+      description: |-
+        Nothing changes. The answer has the state after `RETRY`, `CANCEL`, `PAUSE` or `RESUME`, the messages that the action `sends`, and the steps that it `undoesThen`.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `ORDER_NOT_FOUND`; 409 `WRONG_STATUS`.
       operationId: sagaPreview
       parameters:
       - in: path
@@ -7453,8 +10423,19 @@ paths:
       summary: See what an action would do to a saga
       tags:
       - Saga
+      x-problem-codes:
+      - 404 ORDER_NOT_FOUND
+      - 409 WRONG_STATUS
+      x-roles:
+      - ADMIN
   /api/sagas/{orderId}/resume:
     post:
+      description: |-
+        `GET /api/sagas/{orderId}/preview` shows the effect beforehand. `WRONG_STATUS` has the saga's `state`.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `ORDER_NOT_FOUND`; 409 `WRONG_STATUS`.
       operationId: sagaResume
       parameters:
       - in: path
@@ -7480,8 +10461,19 @@ paths:
       summary: Resume a saga
       tags:
       - Saga
+      x-problem-codes:
+      - 404 ORDER_NOT_FOUND
+      - 409 WRONG_STATUS
+      x-roles:
+      - ADMIN
   /api/sagas/{orderId}/retry:
     post:
+      description: |-
+        `GET /api/sagas/{orderId}/preview` shows the effect beforehand. `WRONG_STATUS` has the saga's `state`.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `ORDER_NOT_FOUND`; 409 `WRONG_STATUS`.
       operationId: sagaRetry
       parameters:
       - in: path
@@ -7507,8 +10499,19 @@ paths:
       summary: Send the pending command of a saga again
       tags:
       - Saga
+      x-problem-codes:
+      - 404 ORDER_NOT_FOUND
+      - 409 WRONG_STATUS
+      x-roles:
+      - ADMIN
   /api/ses/notifications:
     post:
+      description: |-
+        The request has no token. Amazon SNS has to have signed the message within the last two hours, for one of the topics in `winemall.mail.feedback.topics`. A permanent bounce or a complaint suppresses the address. A refused message changes nothing. After a 503, SNS delivers it again.
+
+        **Roles:** none; the call needs no token.
+
+        **Problem codes:** 401 `BAD_SIGNATURE`, `SIGNATURE_EXPIRED`; 403 `UNKNOWN_TOPIC`; 409 `ALREADY_RECEIVED`.
       operationId: sesNotificationReceive
       requestBody:
         content:
@@ -7526,8 +10529,17 @@ paths:
       summary: Receive Amazon's signed report of a bounce or a complaint
       tags:
       - SesNotification
+      x-problem-codes:
+      - 401 BAD_SIGNATURE
+      - 401 SIGNATURE_EXPIRED
+      - 403 UNKNOWN_TOPIC
+      - 409 ALREADY_RECEIVED
   /api/session:
     delete:
+      description: |-
+        The login ends, and its cookies are removed.
+
+        **Roles:** none; the call needs no token.
       operationId: sessionLogout
       responses:
         "204":
@@ -7539,6 +10551,12 @@ paths:
       tags:
       - Session
     post:
+      description: |-
+        This works like `POST /api/auth/login`, but keeps the tokens in cookies. A new login ends the one that the browser had before.
+
+        **Roles:** none; the call needs no token.
+
+        **Problem codes:** 401 `BAD_CREDENTIALS`, `CODE_REQUIRED`, `WRONG_SECOND_FACTOR`; 403 `ACCOUNT_BLOCKED`; 429 `LOGIN_LOCKED`.
       operationId: sessionLogin
       requestBody:
         content:
@@ -7555,8 +10573,20 @@ paths:
       summary: Log a browser in with a password
       tags:
       - Session
+      x-problem-codes:
+      - 401 BAD_CREDENTIALS
+      - 401 CODE_REQUIRED
+      - 401 WRONG_SECOND_FACTOR
+      - 403 ACCOUNT_BLOCKED
+      - 429 LOGIN_LOCKED
   /api/session/link:
     post:
+      description: |-
+        This is for the browser that `POST /api/session/providers/{id}/code` did not log in. It sends the address and the password of the existing account, and is then logged in to it.
+
+        **Roles:** none; the call needs no token.
+
+        **Problem codes:** 401 `BAD_CREDENTIALS`, `PROVIDER_LOGIN_FAILED`; 403 `ACCOUNT_BLOCKED`, `PASSWORD_REQUIRED`; 429 `LOGIN_LOCKED`.
       operationId: providerLinkProvider
       requestBody:
         content:
@@ -7573,8 +10603,20 @@ paths:
       summary: Link a provider's login to an existing account
       tags:
       - Provider
+      x-problem-codes:
+      - 401 BAD_CREDENTIALS
+      - 401 PROVIDER_LOGIN_FAILED
+      - 403 ACCOUNT_BLOCKED
+      - 403 PASSWORD_REQUIRED
+      - 429 LOGIN_LOCKED
   /api/session/passkey:
     post:
+      description: |-
+        A passkey is a discoverable credential of WebAuthn, whose device has to verify its user. It needs neither a password nor a code. The answer has the cookies of a login. Send the `challenge` as it was given, and all other bytes in base64url without padding.
+
+        **Roles:** none; the call needs no token.
+
+        **Problem codes:** 401 `PASSKEY_REFUSED`, `PASSKEY_UNKNOWN`; 403 `ACCOUNT_BLOCKED`.
       operationId: passkeyLogin
       requestBody:
         content:
@@ -7591,8 +10633,16 @@ paths:
       summary: Log a browser in with a passkey
       tags:
       - Passkey
+      x-problem-codes:
+      - 401 PASSKEY_REFUSED
+      - 401 PASSKEY_UNKNOWN
+      - 403 ACCOUNT_BLOCKED
   /api/session/passkey/challenge:
     post:
+      description: |-
+        The answer is for `navigator.credentials.get`. Give the UTF-8 bytes of `challenge` to the device, and send the text back with its answer. A challenge counts once, within 10 minutes.
+
+        **Roles:** none; the call needs no token.
       operationId: passkeyBeginLogin
       responses:
         "200":
@@ -7609,6 +10659,12 @@ paths:
       - Passkey
   /api/session/providers/{id}:
     post:
+      description: |-
+        Send the browser to `url`, the provider's page, which sends it back to `/login/{id}?code=&state=`.
+
+        **Roles:** none; the call needs no token.
+
+        **Problem codes:** 404 `NOT_FOUND`; 503 `PROVIDER_UNAVAILABLE`.
       operationId: providerBeginAtProvider
       parameters:
       - in: path
@@ -7629,8 +10685,17 @@ paths:
       summary: Begin a login at a provider
       tags:
       - Provider
+      x-problem-codes:
+      - 404 NOT_FOUND
+      - 503 PROVIDER_UNAVAILABLE
   /api/session/providers/{id}/code:
     post:
+      description: |-
+        The browser that began the login can call this once, within 10 minutes. The outcome `LOGGED_IN` comes with the cookies. `ADDRESS_KNOWN` means that an account has this address, or that a new password has removed the account's link to the provider. Otherwise the outcome is `UNKNOWN`. Staff and members with a second factor get `PASSWORD_REQUIRED`.
+
+        **Roles:** none; the call needs no token.
+
+        **Problem codes:** 401 `PROVIDER_LOGIN_FAILED`; 403 `ACCOUNT_BLOCKED`, `PASSWORD_REQUIRED`; 404 `NOT_FOUND`; 503 `PROVIDER_UNAVAILABLE`.
       operationId: providerReturnFromProvider
       parameters:
       - in: path
@@ -7657,8 +10722,20 @@ paths:
       summary: Finish a login at a provider
       tags:
       - Provider
+      x-problem-codes:
+      - 401 PROVIDER_LOGIN_FAILED
+      - 403 ACCOUNT_BLOCKED
+      - 403 PASSWORD_REQUIRED
+      - 404 NOT_FOUND
+      - 503 PROVIDER_UNAVAILABLE
   /api/session/refresh:
     post:
+      description: |-
+        This works like `POST /api/auth/refresh`, but with cookies. The refresh token that was used last is accepted for another 30 seconds.
+
+        **Roles:** none; the call needs no token.
+
+        **Problem codes:** 401 `BAD_CREDENTIALS`, `REFRESH_REUSED`.
       operationId: sessionRefresh
       responses:
         "204":
@@ -7669,8 +10746,17 @@ paths:
       summary: Renew the login of a browser
       tags:
       - Session
+      x-problem-codes:
+      - 401 BAD_CREDENTIALS
+      - 401 REFRESH_REUSED
   /api/session/sign-up:
     post:
+      description: |-
+        This is for the browser that `POST /api/session/providers/{id}/code` did not log in. It is then logged in to a new account, whose profile has `passwordless: true` until a password is set through a reset. If the provider has confirmed the address of an unclaimed account, the call claims that account.
+
+        **Roles:** none; the call needs no token.
+
+        **Problem codes:** 401 `PROVIDER_LOGIN_FAILED`; 403 `ACCOUNT_BLOCKED`, `PASSWORD_REQUIRED`, `UNDER_AGE`; 409 `EMAIL_TAKEN`.
       operationId: providerSignUpWithProvider
       requestBody:
         content:
@@ -7687,8 +10773,18 @@ paths:
       summary: Create an account for a provider's login
       tags:
       - Provider
+      x-problem-codes:
+      - 401 PROVIDER_LOGIN_FAILED
+      - 403 ACCOUNT_BLOCKED
+      - 403 PASSWORD_REQUIRED
+      - 403 UNDER_AGE
+      - 409 EMAIL_TAKEN
   /api/settings:
     get:
+      description: |-
+        `settings` has all sections and a `version`, which a call that saves a section takes as `basedOn`. `proposals` has the usual values of each known country.
+
+        **Roles:** `ADMIN`.
       operationId: settingsFind
       responses:
         "200":
@@ -7702,8 +10798,16 @@ paths:
       summary: Get the shop's settings
       tags:
       - Settings
+      x-roles:
+      - ADMIN
   /api/settings/age:
     put:
+      description: |-
+        `value` is the whole section, and `basedOn` is the `version` that was read.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 409 `SETTINGS_CHANGED`.
       operationId: settingsSaveAge
       requestBody:
         content:
@@ -7723,8 +10827,16 @@ paths:
       summary: Save what needs a proof of age
       tags:
       - Settings
+      x-problem-codes:
+      - 409 SETTINGS_CHANGED
+      x-roles:
+      - ADMIN
   /api/settings/changes:
     get:
+      description: |-
+        Each change says who has saved which section.
+
+        **Roles:** `ADMIN`.
       operationId: settingsChanges
       parameters:
       - in: query
@@ -7763,8 +10875,18 @@ paths:
       summary: "List the changes of the settings, newest first"
       tags:
       - Settings
+      x-roles:
+      - ADMIN
   /api/settings/delivery:
     put:
+      description: |-
+        If there are `zones`, at most 30, they apply instead of `cost`, `freeFrom` and `countries`. Empty `countries` mean all. `postalCodes` are up to 200 beginnings (`63`) or ranges (`63000..63644`) in one country. `prices` are those of 1 to 12 ever larger parcels of `upTo` bottles, and the last may be for any number. The answer is 400 for an entry with which no code of that country can begin, and for zones that overlap unless one is narrower.
+
+        `value` is the whole section, and `basedOn` is the `version` that was read.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 409 `SETTINGS_CHANGED`.
       operationId: settingsSaveDelivery
       requestBody:
         content:
@@ -7784,8 +10906,16 @@ paths:
       summary: Save the cost and the countries of delivery
       tags:
       - Settings
+      x-problem-codes:
+      - 409 SETTINGS_CHANGED
+      x-roles:
+      - ADMIN
   /api/settings/delivery/previews:
     post:
+      description: |-
+        Nothing is saved. An entry without `range` is not understood. `level` is `PREFIX`, or the British `AREA`, `DISTRICT` or `SECTOR`. `conflictsWith` is the index of a zone that overlaps this one while neither is narrower, and `place.zone` is the index of the zone of `place`.
+
+        **Roles:** `ADMIN`.
       operationId: settingsPreviewZones
       requestBody:
         content:
@@ -7806,8 +10936,16 @@ paths:
         \ code"
       tags:
       - Settings
+      x-roles:
+      - ADMIN
   /api/settings/languages:
     put:
+      description: |-
+        The main language is the first of `offered`. A member whose `locale` is not among them gets mails and timelines in the main language. `value` is the whole section, and `basedOn` is the `version` that was read.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 409 `SETTINGS_CHANGED`.
       operationId: settingsSaveLanguages
       requestBody:
         content:
@@ -7827,8 +10965,18 @@ paths:
       summary: Save the languages of pages and mails
       tags:
       - Settings
+      x-problem-codes:
+      - 409 SETTINGS_CHANGED
+      x-roles:
+      - ADMIN
   /api/settings/limits:
     put:
+      description: |-
+        `value` is the whole section, and `basedOn` is the `version` that was read.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 409 `SETTINGS_CHANGED`.
       operationId: settingsSaveLimits
       requestBody:
         content:
@@ -7848,8 +10996,18 @@ paths:
       summary: Save the limits of unpaid and reserved orders
       tags:
       - Settings
+      x-problem-codes:
+      - 409 SETTINGS_CHANGED
+      x-roles:
+      - ADMIN
   /api/settings/look:
     put:
+      description: |-
+        `logo` and `picture` are names from `POST /api/settings/pictures`. `value` is the whole section, and `basedOn` is the `version` that was read.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 409 `SETTINGS_CHANGED`.
       operationId: settingsSaveLook
       requestBody:
         content:
@@ -7869,8 +11027,18 @@ paths:
       summary: "Save the shop's name, logo, colour and first page"
       tags:
       - Settings
+      x-problem-codes:
+      - 409 SETTINGS_CHANGED
+      x-roles:
+      - ADMIN
   /api/settings/merchant:
     put:
+      description: |-
+        `value` is the whole section, and `basedOn` is the `version` that was read.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 409 `SELLER_INCOMPLETE`, `SETTINGS_CHANGED`.
       operationId: settingsSaveMerchant
       requestBody:
         content:
@@ -7890,8 +11058,19 @@ paths:
       summary: Save the seller's particulars
       tags:
       - Settings
+      x-problem-codes:
+      - 409 SELLER_INCOMPLETE
+      - 409 SETTINGS_CHANGED
+      x-roles:
+      - ADMIN
   /api/settings/opening:
     put:
+      description: |-
+        The shop cannot open without the seller's particulars. While `GET /api/opening` lists a gap, the request to open for the first time gets `CHECKLIST_INCOMPLETE` with `gaps`. `value` is the whole section, and `basedOn` is the `version` that was read.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 409 `CHECKLIST_INCOMPLETE`, `SELLER_INCOMPLETE`, `SETTINGS_CHANGED`.
       operationId: settingsSaveOpening
       requestBody:
         content:
@@ -7911,8 +11090,22 @@ paths:
       summary: "Open the shop, or close it to visitors"
       tags:
       - Settings
+      x-problem-codes:
+      - 409 CHECKLIST_INCOMPLETE
+      - 409 SELLER_INCOMPLETE
+      - 409 SETTINGS_CHANGED
+      x-roles:
+      - ADMIN
   /api/settings/pickup:
     put:
+      description: |-
+        A store's new address is mailed to the customers who are still to come there. A removed store stays in `removedStores`, and cannot be removed while unfinished orders name it. Turning pick-up off gets `NO_WAY_TO_PAY` if it would take away the last payment method that works for all customers.
+
+        `value` is the whole section, and `basedOn` is the `version` that was read.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 409 `NO_WAY_TO_PAY`, `SETTINGS_CHANGED`, `STORE_IN_USE`.
       operationId: settingsSavePickup
       requestBody:
         content:
@@ -7932,8 +11125,20 @@ paths:
       summary: Save the stores and their hours
       tags:
       - Settings
+      x-problem-codes:
+      - 409 NO_WAY_TO_PAY
+      - 409 SETTINGS_CHANGED
+      - 409 STORE_IN_USE
+      x-roles:
+      - ADMIN
   /api/settings/pictures:
     post:
+      description: |-
+        The body is a JPEG or PNG file of at most 4 million pixels. The `name` of the answer is for `logo` or `picture` in the section `look`.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 422 `UNREADABLE_PHOTO`.
       operationId: shopPictureUpload
       requestBody:
         content:
@@ -7954,8 +11159,18 @@ paths:
       summary: Upload a logo or a picture for the first page
       tags:
       - ShopPicture
+      x-problem-codes:
+      - 422 UNREADABLE_PHOTO
+      x-roles:
+      - ADMIN
   /api/settings/privacy:
     put:
+      description: |-
+        A new wording becomes a new version, such as `2026-12-20.1`. `value` is the whole section, and `basedOn` is the `version` that was read.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 409 `SETTINGS_CHANGED`.
       operationId: settingsPublishPrivacy
       requestBody:
         content:
@@ -7975,8 +11190,18 @@ paths:
       summary: Publish a new version of the privacy policy
       tags:
       - Settings
+      x-problem-codes:
+      - 409 SETTINGS_CHANGED
+      x-roles:
+      - ADMIN
   /api/settings/region:
     put:
+      description: |-
+        The call also takes a `vatPercent`. The currency and the time zone cannot change once an order exists. `value` is the whole section, and `basedOn` is the `version` that was read.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 409 `REGION_FIXED`, `SELLER_INCOMPLETE`, `SETTINGS_CHANGED`.
       operationId: settingsSaveRegion
       requestBody:
         content:
@@ -7996,8 +11221,20 @@ paths:
       summary: "Save the country, the time zone and the currency"
       tags:
       - Settings
+      x-problem-codes:
+      - 409 REGION_FIXED
+      - 409 SELLER_INCOMPLETE
+      - 409 SETTINGS_CHANGED
+      x-roles:
+      - ADMIN
   /api/settings/terms:
     put:
+      description: |-
+        A new wording becomes a new version, such as `2026-12-20.1`. `value` is the whole section, and `basedOn` is the `version` that was read.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 409 `SETTINGS_CHANGED`.
       operationId: settingsPublishTerms
       requestBody:
         content:
@@ -8017,8 +11254,18 @@ paths:
       summary: Publish a new version of the terms of sale
       tags:
       - Settings
+      x-problem-codes:
+      - 409 SETTINGS_CHANGED
+      x-roles:
+      - ADMIN
   /api/settings/times-to-pay:
     put:
+      description: |-
+        `value` is the whole section, and `basedOn` is the `version` that was read.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 409 `SETTINGS_CHANGED`.
       operationId: settingsSaveTimesToPay
       requestBody:
         content:
@@ -8038,8 +11285,18 @@ paths:
       summary: Save the times to pay
       tags:
       - Settings
+      x-problem-codes:
+      - 409 SETTINGS_CHANGED
+      x-roles:
+      - ADMIN
   /api/settings/vat:
     put:
+      description: |-
+        `value` is the whole section, and `basedOn` is the `version` that was read.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 409 `SETTINGS_CHANGED`.
       operationId: settingsSaveVat
       requestBody:
         content:
@@ -8059,8 +11316,20 @@ paths:
       summary: Save the VAT rate
       tags:
       - Settings
+      x-problem-codes:
+      - 409 SETTINGS_CHANGED
+      x-roles:
+      - ADMIN
   /api/settings/ways-to-pay:
     put:
+      description: |-
+        At least one payment method has no `groupIds`, and one has to work for all customers. The times are from `PT1M` to `P14D`. `TRANSFER` needs an account; without `account`, the earlier one stays. A `number` that begins with two letters and two digits has to be a valid IBAN. Another account needs a login of the last five minutes.
+
+        `value` is the whole section, and `basedOn` is the `version` that was read.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 401 `INSUFFICIENT_USER_AUTHENTICATION`; 409 `NO_WAY_TO_PAY`, `SETTINGS_CHANGED`.
       operationId: settingsSaveWaysToPay
       requestBody:
         content:
@@ -8080,8 +11349,20 @@ paths:
       summary: Save the payment methods
       tags:
       - Settings
+      x-problem-codes:
+      - 401 INSUFFICIENT_USER_AUTHENTICATION
+      - 409 NO_WAY_TO_PAY
+      - 409 SETTINGS_CHANGED
+      x-roles:
+      - ADMIN
   /api/shipments/imports:
     post:
+      description: |-
+        The body is a file of at most 2,000 rows, with the fields `order`, `trackingNumber` and the optional `carrier`. The call ships the orders of the valid rows, with one parcel for each tracking number. `result` is `SHIPPED`, `UNCHANGED`, or the reason why the row was left out, such as `OWN_ORDER` for the caller's own order.
+
+        A later file adds its parcels if the carrier is the same. A file never replaces a parcel, and does not repeat a shipment that was withdrawn. It leaves out a number that staff have corrected, or that belongs to another parcel.
+
+        **Roles:** `CELLAR`, `ADMIN`.
       operationId: shipmentImportImportFile
       parameters:
       - in: query
@@ -8127,8 +11408,15 @@ paths:
       summary: Import a carrier's file of tracking numbers
       tags:
       - ShipmentImport
+      x-roles:
+      - CELLAR
+      - ADMIN
   /api/shipments/imports/columns:
     post:
+      description: |-
+        The call changes nothing, and answers how the file would be read.
+
+        **Roles:** `CELLAR`, `ADMIN`.
       operationId: shipmentImportColumns
       parameters:
       - description: "The row with the titles, from 1; 0 if the file has none"
@@ -8167,8 +11455,15 @@ paths:
       summary: Show the columns of a carrier's file
       tags:
       - ShipmentImport
+      x-roles:
+      - CELLAR
+      - ADMIN
   /api/shop:
     get:
+      description: |-
+        The answer has the seller, the currency with the decimals of all amounts, whether the shop is in trial mode, the versions of the terms and the privacy policy, the shop's name and look, and whether it has opened. A shop that has not opened may lack the seller's particulars. `languages` lists those that the merchant offers to customers, the main one first.
+
+        **Roles:** none; the call needs no token.
       operationId: shopSeller
       responses:
         "200":
@@ -8185,6 +11480,10 @@ paths:
       - Shop
   /api/shop/pictures/{name}:
     get:
+      description: |-
+        The answer can be cached forever. An unknown name gets 404 `NOT_FOUND`.
+
+        **Roles:** none; the call needs no token.
       operationId: shopPicture
       parameters:
       - in: path
@@ -8212,6 +11511,10 @@ paths:
       - Shop
   /api/shop/privacy:
     get:
+      description: |-
+        Without `version`, the answer has the version that is in force. `versions` lists all, and any other gets 404 `NOT_FOUND`.
+
+        **Roles:** none; the call needs no token.
       operationId: shopPrivacy
       parameters:
       - in: query
@@ -8234,6 +11537,10 @@ paths:
       - Shop
   /api/shop/terms:
     get:
+      description: |-
+        Without `version`, the answer has the version that is in force. `versions` lists all, and any other gets 404 `NOT_FOUND`.
+
+        **Roles:** none; the call needs no token.
       operationId: shopTerms
       parameters:
       - in: query
@@ -8256,6 +11563,10 @@ paths:
       - Shop
   /api/staff:
     get:
+      description: |-
+        The status of a member of staff is `INVITED` or `ACTIVE`.
+
+        **Roles:** `ADMIN`.
       operationId: staffStaff
       parameters:
       - in: query
@@ -8294,7 +11605,15 @@ paths:
       summary: List the staff
       tags:
       - Staff
+      x-roles:
+      - ADMIN
     post:
+      description: |-
+        The member is mailed the link `/staff-invitation?token=`, which is valid for seven days. A member who is already staff gets the new role at once. The call needs a login of the last five minutes.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 401 `INSUFFICIENT_USER_AUTHENTICATION`; 409 `EMAIL_TAKEN`, `LAST_ADMINISTRATOR`.
       operationId: staffInvite
       requestBody:
         content:
@@ -8314,8 +11633,20 @@ paths:
       summary: "Invite a member to the staff, or change a role"
       tags:
       - Staff
+      x-problem-codes:
+      - 401 INSUFFICIENT_USER_AUTHENTICATION
+      - 409 EMAIL_TAKEN
+      - 409 LAST_ADMINISTRATOR
+      x-roles:
+      - ADMIN
   /api/staff/acceptances:
     post:
+      description: |-
+        The invited member sends the token of the mailed link. The role takes effect with the next access token.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 400 `INVALID_LINK`; 403 `ACCOUNT_BLOCKED`; 409 `LAST_ADMINISTRATOR`.
       operationId: staffAccept
       requestBody:
         content:
@@ -8331,8 +11662,18 @@ paths:
       summary: Accept an invitation to the staff
       tags:
       - Staff
+      x-problem-codes:
+      - 400 INVALID_LINK
+      - 403 ACCOUNT_BLOCKED
+      - 409 LAST_ADMINISTRATOR
+      x-roles:
+      - CUSTOMER
   /api/staff/changes:
     get:
+      description: |-
+        The newest change comes first.
+
+        **Roles:** `ADMIN`.
       operationId: staffChanges
       parameters:
       - in: query
@@ -8371,8 +11712,16 @@ paths:
       summary: List who has changed whose role
       tags:
       - Staff
+      x-roles:
+      - ADMIN
   /api/staff/{id}:
     delete:
+      description: |-
+        The account stays, as that of a customer. The call needs a login of the last five minutes.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 401 `INSUFFICIENT_USER_AUTHENTICATION`; 404 `NOT_FOUND`; 409 `LAST_ADMINISTRATOR`.
       operationId: staffRemove
       parameters:
       - in: path
@@ -8389,8 +11738,20 @@ paths:
       summary: Take a member's role away
       tags:
       - Staff
+      x-problem-codes:
+      - 401 INSUFFICIENT_USER_AUTHENTICATION
+      - 404 NOT_FOUND
+      - 409 LAST_ADMINISTRATOR
+      x-roles:
+      - ADMIN
   /api/staff/{id}/second-factor:
     delete:
+      description: |-
+        The member's logins end, and all passkeys are removed. The id may be a customer's, and the caller's own gets 403. The call needs a login of the last five minutes.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 401 `INSUFFICIENT_USER_AUTHENTICATION`; 404 `NOT_FOUND`.
       operationId: secondFactorReset
       parameters:
       - in: path
@@ -8407,8 +11768,17 @@ paths:
       summary: Remove the second factor of a member of staff
       tags:
       - SecondFactor
+      x-problem-codes:
+      - 401 INSUFFICIENT_USER_AUTHENTICATION
+      - 404 NOT_FOUND
+      x-roles:
+      - ADMIN
   /api/stores:
     get:
+      description: |-
+        These are the stores that take orders. With `all=true` the call lists all stores, because earlier orders may name one that is closed or removed.
+
+        **Roles:** `CUSTOMER`, `CELLAR`, `SUPPORT`, `ACCOUNTING`, `ADMIN`.
       operationId: fulfilmentStores
       parameters:
       - in: query
@@ -8431,8 +11801,18 @@ paths:
       summary: List the stores in which orders can be collected
       tags:
       - Fulfilment
+      x-roles:
+      - CUSTOMER
+      - CELLAR
+      - SUPPORT
+      - ACCOUNTING
+      - ADMIN
   /api/today:
     get:
+      description: |-
+        `sales` and `yesterday` have the sums that the payment statement has for that day in the shop's time zone.
+
+        **Roles:** `CELLAR`, `SUPPORT`, `ADMIN`.
       operationId: todayToday
       responses:
         "200":
@@ -8446,8 +11826,16 @@ paths:
       summary: "Get the day's sales, and what is to be packed"
       tags:
       - Today
+      x-roles:
+      - CELLAR
+      - SUPPORT
+      - ADMIN
   /api/users:
     get:
+      description: |-
+        The answer is a list that has the member with this address, or is empty.
+
+        **Roles:** `CELLAR`, `SUPPORT`, `ACCOUNTING`, `ADMIN`.
       operationId: memberFind
       parameters:
       - in: query
@@ -8469,7 +11857,20 @@ paths:
       summary: Find a member by e-mail address
       tags:
       - Member
+      x-roles:
+      - CELLAR
+      - SUPPORT
+      - ACCOUNTING
+      - ADMIN
     post:
+      description: |-
+        The password has 10 to 128 characters, and must not be easy to guess. `locale` is `ko` (the default), `en` or another language of the shop. `advertising: true` is the separate consent to advertising. A link that confirms the address is mailed.
+
+        `EMAIL_TAKEN` has `unclaimed: true` if the address has an imported account. If the shop asks for a proof of work, `PROOF_REQUIRED` has an ALTCHA `challenge` for this address. Solve it, and send its payload as `proof`. A solution opens one account.
+
+        **Roles:** none; the call needs no token.
+
+        **Problem codes:** 400 `PASSWORD_TOO_COMMON`; 403 `PROOF_REQUIRED`; 409 `EMAIL_TAKEN`, `REQUEST_IN_PROGRESS`; 422 `IDEMPOTENCY_KEY_REUSED`.
       operationId: memberSignUp
       parameters:
       - description: A repeated request with the same key has no second effect.
@@ -8482,6 +11883,11 @@ paths:
       requestBody:
         content:
           application/json:
+            example:
+              email: anna@example.com
+              password: a long phrase of her own
+              name: Anna Kim
+              locale: en
             schema:
               $ref: "#/components/schemas/SignUp"
         required: true
@@ -8498,8 +11904,20 @@ paths:
       summary: Sign up
       tags:
       - Member
+      x-problem-codes:
+      - 400 PASSWORD_TOO_COMMON
+      - 403 PROOF_REQUIRED
+      - 409 EMAIL_TAKEN
+      - 409 REQUEST_IN_PROGRESS
+      - 422 IDEMPOTENCY_KEY_REUSED
   /api/users/confirmations:
     post:
+      description: |-
+        The token is in the link `/confirm?token=`, which is mailed after a sign-up or a change of address. The answer is `EMAIL_TAKEN` also if another account has confirmed the same mailbox, where `a+x@` counts as `a@`. Until the address is confirmed, entries to sale events, coupon claims and backorders are refused with `EMAIL_NOT_CONFIRMED`.
+
+        **Roles:** none; the call needs no token.
+
+        **Problem codes:** 400 `INVALID_LINK`; 409 `EMAIL_TAKEN`.
       operationId: memberConfirmEmail
       requestBody:
         content:
@@ -8516,8 +11934,15 @@ paths:
       summary: Confirm an e-mail address with the token of its link
       tags:
       - Member
+      x-problem-codes:
+      - 400 INVALID_LINK
+      - 409 EMAIL_TAKEN
   /api/users/directory/entries:
     post:
+      description: |-
+        A request can name at most 100 ids.
+
+        **Roles:** `SUPPORT`, `ADMIN`.
       operationId: directoryDirectoryEntries
       requestBody:
         content:
@@ -8539,8 +11964,15 @@ paths:
       summary: Get the directory's entries of some members
       tags:
       - Directory
+      x-roles:
+      - SUPPORT
+      - ADMIN
   /api/users/directory/ids:
     get:
+      description: |-
+        order-service builds `GET /api/customers/directory` from this call and `POST /api/users/directory/entries`.
+
+        **Roles:** `SUPPORT`, `ADMIN`.
       operationId: directoryMatchingMembers
       parameters:
       - in: query
@@ -8590,8 +12022,25 @@ paths:
       summary: List the ids of the members who match a filter
       tags:
       - Directory
+      x-roles:
+      - SUPPORT
+      - ADMIN
   /api/users/imports:
     post:
+      description: |-
+        The body is a file. The import sends no mail, stores 500 rows at a time, and changes nothing if it is repeated. All customers join the group with the name `group`, which is created if need be. A file can name 100 groups. An imported account is *unclaimed* until its owner has proved that they read its mailbox. It can be in groups and on the list of an allocation, but it has no login.
+
+        `consentsGivenWhere` (up to 200 characters) and `consentsGivenUntil` (a day, today at the latest) are given together. They are the merchant's statement, with which a consent without a date is imported. A refusal ends a consent even if its row is left out, unless the member has agreed in the shop more than a day after its date.
+
+        The answer has the first 100 rows of each remark:
+
+        - A row is not imported with `NO_ADDRESS`, `LEFT`, `NOT_CONFIRMED` or `SAME_MAILBOX`.
+        - Only a part of the row is left out with `UNUSABLE_NAME`, `CONSENT_WITHOUT_DATE`, `UNREADABLE_DATE`, `UNKNOWN_ANSWER`, `AGREED_SINCE`, `DECIDED_SINCE`, `GROUP_LEFT_OUT` or `NOTE_LEFT_OUT`.
+        - `REPEATED`, `CONSENT_ENDED`, `CONSENT_ENDED_BY_UNKNOWN_ANSWER` and `OLD_CONSENT` are only for information. An answer that is not understood ends a consent like a refusal, so look for that remark in a dry run.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 409 `EMAIL_TAKEN`, `TOO_MANY_GROUPS`.
       operationId: customerImportImportCustomers
       parameters:
       - in: query
@@ -8657,8 +12106,17 @@ paths:
       summary: Import a file of customers
       tags:
       - CustomerImport
+      x-problem-codes:
+      - 409 EMAIL_TAKEN
+      - 409 TOO_MANY_GROUPS
+      x-roles:
+      - ADMIN
   /api/users/imports/columns:
     post:
+      description: |-
+        The call changes nothing, and answers how the file would be read. The fields are `email`, which is required, `name`, `lastName`, `language`, `groups`, `note`, `consent`, `consentAt` and `unsubscribedAt`.
+
+        **Roles:** `ADMIN`.
       operationId: customerImportCustomerColumns
       parameters:
       - description: "The row with the titles, from 1; 0 if the file has none"
@@ -8697,8 +12155,14 @@ paths:
       summary: Show the columns of a file of customers
       tags:
       - CustomerImport
+      x-roles:
+      - ADMIN
   /api/users/lookups:
     post:
+      description: |-
+        The answer lists the members who have one of these addresses or ids. A request can name at most 1,000 of each.
+
+        **Roles:** `SUPPORT`, `ACCOUNTING`, `ADMIN`.
       operationId: memberLookUp
       requestBody:
         content:
@@ -8720,8 +12184,18 @@ paths:
       summary: Look up many members at once
       tags:
       - Member
+      x-roles:
+      - SUPPORT
+      - ACCOUNTING
+      - ADMIN
   /api/users/me:
     delete:
+      description: |-
+        The call needs the member's password. All access tokens, unpaid orders, places on waitlists and links to login providers end. Paid orders are refunded if they are pick-ups or have no address.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 401 `BAD_CREDENTIALS`; 403 `ACCOUNT_BLOCKED`; 409 `LAST_ADMINISTRATOR`; 429 `LOGIN_LOCKED`.
       operationId: memberLeave
       requestBody:
         content:
@@ -8737,7 +12211,18 @@ paths:
       summary: Delete the member's account
       tags:
       - Member
+      x-problem-codes:
+      - 401 BAD_CREDENTIALS
+      - 403 ACCOUNT_BLOCKED
+      - 409 LAST_ADMINISTRATOR
+      - 429 LOGIN_LOCKED
+      x-roles:
+      - CUSTOMER
     get:
+      description: |-
+        A member may also have `advertisingConsentAt`, and the ids of their `groups`.
+
+        **Roles:** `CUSTOMER`.
       operationId: memberOwn
       responses:
         "200":
@@ -8751,7 +12236,15 @@ paths:
       summary: Get the member's profile
       tags:
       - Member
+      x-roles:
+      - CUSTOMER
     patch:
+      description: |-
+        A new password needs `currentPassword`. It ends all logins, and removes all passkeys and links to providers.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 400 `PASSWORD_TOO_COMMON`; 401 `BAD_CREDENTIALS`; 403 `ACCOUNT_BLOCKED`; 429 `LOGIN_LOCKED`.
       operationId: memberUpdate
       requestBody:
         content:
@@ -8771,8 +12264,21 @@ paths:
       summary: "Change the member's name, language or password"
       tags:
       - Member
+      x-problem-codes:
+      - 400 PASSWORD_TOO_COMMON
+      - 401 BAD_CREDENTIALS
+      - 403 ACCOUNT_BLOCKED
+      - 429 LOGIN_LOCKED
+      x-roles:
+      - CUSTOMER
   /api/users/me/advertising:
     put:
+      description: |-
+        A consent counts once the member's address is confirmed. Each change is confirmed by a mail. A member whom the age check has found to be a minor gets `UNDER_AGE` for a consent, until the check is passed.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 403 `UNDER_AGE`.
       operationId: advertisingDecideOnAdvertising
       requestBody:
         content:
@@ -8792,8 +12298,16 @@ paths:
       summary: Give or withdraw the consent to advertising
       tags:
       - Advertising
+      x-problem-codes:
+      - 403 UNDER_AGE
+      x-roles:
+      - CUSTOMER
   /api/users/me/confirmations:
     post:
+      description: |-
+        The answer is 429 after five requests in a day, or after ten links were sent to unconfirmed addresses of the same mailbox.
+
+        **Roles:** `CUSTOMER`.
       operationId: memberSendLinkAgain
       responses:
         "202":
@@ -8803,8 +12317,16 @@ paths:
       summary: Send the confirmation link again
       tags:
       - Member
+      x-roles:
+      - CUSTOMER
   /api/users/me/email:
     post:
+      description: |-
+        The address changes when the new one is confirmed, and the old address gets a notice. A `passwordless` member whose address is not confirmed sends no password. That member must instead use the first access token of a login through a provider, within 10 minutes, or gets `FRESH_LOGIN_REQUIRED`.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 401 `BAD_CREDENTIALS`; 403 `ACCOUNT_BLOCKED`, `FRESH_LOGIN_REQUIRED`; 409 `EMAIL_TAKEN`; 429 `LOGIN_LOCKED`.
       operationId: memberChangeEmail
       requestBody:
         content:
@@ -8820,8 +12342,20 @@ paths:
       summary: Ask to change the member's e-mail address
       tags:
       - Member
+      x-problem-codes:
+      - 401 BAD_CREDENTIALS
+      - 403 ACCOUNT_BLOCKED
+      - 403 FRESH_LOGIN_REQUIRED
+      - 409 EMAIL_TAKEN
+      - 429 LOGIN_LOCKED
+      x-roles:
+      - CUSTOMER
   /api/users/me/identification:
     get:
+      description: |-
+        The `parameters` are for the agency's script, and the simulator has none. The answer is 503 also if the shop has no agency.
+
+        **Roles:** `CUSTOMER`.
       operationId: identificationWindow
       responses:
         "200":
@@ -8835,7 +12369,17 @@ paths:
       summary: Get the parameters for the identification agency's window
       tags:
       - Identification
+      x-roles:
+      - CUSTOMER
     post:
+      description: |-
+        The member is then `adult`. Unless the setting `age.adultCheck` is `OFF`, a member's orders are refused with `ADULT_CHECK_REQUIRED` until this check is passed. If one person has several accounts, only one of them counts in each sale event and campaign, and the others get `INELIGIBLE` there.
+
+        `UNDER_AGE` also ends a consent to advertising. `IDENTIFICATION_INCOMPLETE` means that the certificate gives no connecting information (CI), and that another certificate may work.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 403 `UNDER_AGE`; 422 `IDENTIFICATION_INCOMPLETE`.
       operationId: identificationIdentify
       requestBody:
         content:
@@ -8855,8 +12399,17 @@ paths:
       summary: Prove the member's age
       tags:
       - Identification
+      x-problem-codes:
+      - 403 UNDER_AGE
+      - 422 IDENTIFICATION_INCOMPLETE
+      x-roles:
+      - CUSTOMER
   /api/users/me/logins:
     get:
+      description: |-
+        The newest login comes first. `active` is false once a login was ended or has expired, and `current` marks that of the request.
+
+        **Roles:** `CUSTOMER`.
       operationId: memberLogins
       responses:
         "200":
@@ -8872,8 +12425,16 @@ paths:
       summary: List the member's logins
       tags:
       - Member
+      x-roles:
+      - CUSTOMER
   /api/users/me/logins/{id}:
     delete:
+      description: |-
+        The login's tokens stop working within a second or two. A `passwordless` member sends no password, and needs the first access token of a login through a provider, within 10 minutes.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 401 `BAD_CREDENTIALS`; 403 `FRESH_LOGIN_REQUIRED`; 404 `NOT_FOUND`; 429 `LOGIN_LOCKED`.
       operationId: memberEndLogin
       parameters:
       - in: path
@@ -8896,8 +12457,19 @@ paths:
       summary: End one of the member's logins
       tags:
       - Member
+      x-problem-codes:
+      - 401 BAD_CREDENTIALS
+      - 403 FRESH_LOGIN_REQUIRED
+      - 404 NOT_FOUND
+      - 429 LOGIN_LOCKED
+      x-roles:
+      - CUSTOMER
   /api/users/me/passkeys:
     get:
+      description: |-
+        The oldest passkey comes first. A new password removes all passkeys, and so does each change of the second factor that ends logins.
+
+        **Roles:** `CUSTOMER`.
       operationId: passkeyList
       responses:
         "200":
@@ -8913,7 +12485,15 @@ paths:
       summary: List the member's passkeys
       tags:
       - Passkey
+      x-roles:
+      - CUSTOMER
     post:
+      description: |-
+        This finishes what `POST /api/users/me/passkeys/challenge` has begun, and the member gets a notice by mail. A name has up to 60 characters. Bytes are in base64url without padding.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 401 `PASSKEY_REFUSED`; 403 `ACCOUNT_BLOCKED`; 409 `TOO_MANY_PASSKEYS`.
       operationId: passkeyAdd
       requestBody:
         content:
@@ -8933,8 +12513,22 @@ paths:
       summary: Add a passkey
       tags:
       - Passkey
+      x-problem-codes:
+      - 401 PASSKEY_REFUSED
+      - 403 ACCOUNT_BLOCKED
+      - 409 TOO_MANY_PASSKEYS
+      x-roles:
+      - CUSTOMER
   /api/users/me/passkeys/challenge:
     post:
+      description: |-
+        The answer is for `navigator.credentials.create`. Give the UTF-8 bytes of `challenge` to the device, and send the text back with its answer. A challenge counts once, within 10 minutes. A member can have ten passkeys.
+
+        The password and the code are checked as in a login. A `passwordless` member sends no password, and needs the first access token of a login through a provider, within 10 minutes.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 401 `BAD_CREDENTIALS`, `CODE_REQUIRED`, `WRONG_SECOND_FACTOR`; 403 `EMAIL_NOT_CONFIRMED`, `FRESH_LOGIN_REQUIRED`; 409 `TOO_MANY_PASSKEYS`; 429 `LOGIN_LOCKED`.
       operationId: passkeyBeginAdding
       requestBody:
         content:
@@ -8954,8 +12548,24 @@ paths:
       summary: Begin to add a passkey
       tags:
       - Passkey
+      x-problem-codes:
+      - 401 BAD_CREDENTIALS
+      - 401 CODE_REQUIRED
+      - 401 WRONG_SECOND_FACTOR
+      - 403 EMAIL_NOT_CONFIRMED
+      - 403 FRESH_LOGIN_REQUIRED
+      - 409 TOO_MANY_PASSKEYS
+      - 429 LOGIN_LOCKED
+      x-roles:
+      - CUSTOMER
   /api/users/me/passkeys/{id}:
     delete:
+      description: |-
+        The member's other logins end. A `passwordless` member sends no password, and needs the first access token of a login through a provider, within 10 minutes.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 401 `BAD_CREDENTIALS`; 403 `ACCOUNT_BLOCKED`, `FRESH_LOGIN_REQUIRED`; 404 `NOT_FOUND`; 429 `LOGIN_LOCKED`.
       operationId: passkeyRemove
       parameters:
       - in: path
@@ -8978,8 +12588,20 @@ paths:
       summary: Remove a passkey
       tags:
       - Passkey
+      x-problem-codes:
+      - 401 BAD_CREDENTIALS
+      - 403 ACCOUNT_BLOCKED
+      - 403 FRESH_LOGIN_REQUIRED
+      - 404 NOT_FOUND
+      - 429 LOGIN_LOCKED
+      x-roles:
+      - CUSTOMER
   /api/users/me/providers:
     get:
+      description: |-
+        Setting a new password removes all links to providers.
+
+        **Roles:** `CUSTOMER`.
       operationId: providerProviderLinks
       responses:
         "200":
@@ -8995,8 +12617,16 @@ paths:
       summary: List the providers that are linked to the account
       tags:
       - Provider
+      x-roles:
+      - CUSTOMER
   /api/users/me/providers/{id}:
     delete:
+      description: |-
+        The call needs the member's password. The logins through that provider end.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 401 `BAD_CREDENTIALS`; 403 `ACCOUNT_BLOCKED`; 429 `LOGIN_LOCKED`.
       operationId: providerUnlinkProvider
       parameters:
       - in: path
@@ -9018,8 +12648,18 @@ paths:
       summary: Unlink a provider from the account
       tags:
       - Provider
+      x-problem-codes:
+      - 401 BAD_CREDENTIALS
+      - 403 ACCOUNT_BLOCKED
+      - 429 LOGIN_LOCKED
+      x-roles:
+      - CUSTOMER
   /api/users/me/record:
     get:
+      description: |-
+        The record has the names of the groups, and the decisions about advertising with the latest first.
+
+        **Roles:** `CUSTOMER`.
       operationId: customerRecordOwnRecord
       responses:
         "200":
@@ -9033,8 +12673,16 @@ paths:
       summary: Get what the merchant keeps about the member
       tags:
       - CustomerRecord
+      x-roles:
+      - CUSTOMER
   /api/users/me/second-factor:
     delete:
+      description: |-
+        The call needs the password and a code. If the second factor is `required`, all logins end and all passkeys are removed.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 401 `BAD_CREDENTIALS`, `CODE_REQUIRED`, `WRONG_SECOND_FACTOR`; 429 `LOGIN_LOCKED`.
       operationId: secondFactorRemove
       requestBody:
         content:
@@ -9050,7 +12698,18 @@ paths:
       summary: Turn the member's second factor off
       tags:
       - SecondFactor
+      x-problem-codes:
+      - 401 BAD_CREDENTIALS
+      - 401 CODE_REQUIRED
+      - 401 WRONG_SECOND_FACTOR
+      - 429 LOGIN_LOCKED
+      x-roles:
+      - CUSTOMER
     get:
+      description: |-
+        With `required`, the member is staff, and gets access tokens with that role only while the second factor is on.
+
+        **Roles:** `CUSTOMER`.
       operationId: secondFactorState
       responses:
         "200":
@@ -9064,7 +12723,15 @@ paths:
       summary: Find out whether the member has a second factor
       tags:
       - SecondFactor
+      x-roles:
+      - CUSTOMER
     post:
+      description: |-
+        The call needs the member's password, and answers with the secret for an authenticator app (TOTP). The second factor takes effect after `POST /api/users/me/second-factor/confirmation`.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 401 `BAD_CREDENTIALS`; 403 `EMAIL_NOT_CONFIRMED`; 409 `SECOND_FACTOR_ON`; 429 `LOGIN_LOCKED`.
       operationId: secondFactorEnrol
       requestBody:
         content:
@@ -9084,8 +12751,21 @@ paths:
       summary: Begin to set up a second factor
       tags:
       - SecondFactor
+      x-problem-codes:
+      - 401 BAD_CREDENTIALS
+      - 403 EMAIL_NOT_CONFIRMED
+      - 409 SECOND_FACTOR_ON
+      - 429 LOGIN_LOCKED
+      x-roles:
+      - CUSTOMER
   /api/users/me/second-factor/confirmation:
     post:
+      description: |-
+        The member's other logins end, and all passkeys are removed. Each of the `recoveryCodes` can be used once.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 401 `WRONG_SECOND_FACTOR`; 409 `SECOND_FACTOR_ON`; 429 `LOGIN_LOCKED`.
       operationId: secondFactorConfirm
       requestBody:
         content:
@@ -9105,8 +12785,18 @@ paths:
       summary: Turn the second factor on with its first code
       tags:
       - SecondFactor
+      x-problem-codes:
+      - 401 WRONG_SECOND_FACTOR
+      - 409 SECOND_FACTOR_ON
+      - 429 LOGIN_LOCKED
+      x-roles:
+      - CUSTOMER
   /api/users/search:
     get:
+      description: |-
+        The answer has at most 20 members whose name or e-mail address contains every word of `q`.
+
+        **Roles:** `SUPPORT`, `ADMIN`.
       operationId: memberSearch
       parameters:
       - in: query
@@ -9130,8 +12820,17 @@ paths:
       summary: Search for members by name or address
       tags:
       - Member
+      x-roles:
+      - SUPPORT
+      - ADMIN
   /api/users/{id}:
     delete:
+      description: |-
+        A claimed account can be deleted only by its owner.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `NOT_FOUND`; 409 `ACCOUNT_CLAIMED`.
       operationId: customerRecordDeleteUnclaimed
       parameters:
       - in: path
@@ -9148,7 +12847,18 @@ paths:
       summary: Delete an imported account that has not been claimed
       tags:
       - CustomerRecord
+      x-problem-codes:
+      - 404 NOT_FOUND
+      - 409 ACCOUNT_CLAIMED
+      x-roles:
+      - ADMIN
     get:
+      description: |-
+        Staff can read every member, and see `unclaimed: true` on an imported account. A customer can read only their own profile.
+
+        **Roles:** `CUSTOMER`, `CELLAR`, `SUPPORT`, `ACCOUNTING`, `ADMIN`.
+
+        **Problem codes:** 404 `NOT_FOUND`.
       operationId: memberOne
       parameters:
       - in: path
@@ -9169,8 +12879,22 @@ paths:
       summary: Get a member
       tags:
       - Member
+      x-problem-codes:
+      - 404 NOT_FOUND
+      x-roles:
+      - CUSTOMER
+      - CELLAR
+      - SUPPORT
+      - ACCOUNTING
+      - ADMIN
   /api/users/{id}/advertising-consent:
     delete:
+      description: |-
+        Staff can withdraw a consent, but cannot give one.
+
+        **Roles:** `SUPPORT`, `ADMIN`.
+
+        **Problem codes:** 404 `NOT_FOUND`.
       operationId: customerRecordWithdrawConsent
       parameters:
       - in: path
@@ -9187,8 +12911,19 @@ paths:
       summary: Withdraw a customer's consent to advertising
       tags:
       - CustomerRecord
+      x-problem-codes:
+      - 404 NOT_FOUND
+      x-roles:
+      - SUPPORT
+      - ADMIN
   /api/users/{id}/block:
     delete:
+      description: |-
+        The call can be repeated.
+
+        **Roles:** `SUPPORT`, `ADMIN`.
+
+        **Problem codes:** 404 `NOT_FOUND`.
       operationId: customerRecordUnblock
       parameters:
       - in: path
@@ -9205,7 +12940,18 @@ paths:
       summary: Let a blocked customer log in again
       tags:
       - CustomerRecord
+      x-problem-codes:
+      - 404 NOT_FOUND
+      x-roles:
+      - SUPPORT
+      - ADMIN
     put:
+      description: |-
+        The customer cannot log in until the block is removed, not even with a passkey or through a provider. A reason has up to 500 characters. The call can be repeated.
+
+        **Roles:** `SUPPORT`, `ADMIN`.
+
+        **Problem codes:** 404 `NOT_FOUND`; 409 `ACCOUNT_OF_STAFF`.
       operationId: customerRecordBlock
       parameters:
       - in: path
@@ -9228,8 +12974,20 @@ paths:
       summary: "Block a customer's account, and end its logins"
       tags:
       - CustomerRecord
+      x-problem-codes:
+      - 404 NOT_FOUND
+      - 409 ACCOUNT_OF_STAFF
+      x-roles:
+      - SUPPORT
+      - ADMIN
   /api/users/{id}/claim-links:
     post:
+      description: |-
+        The answer is 429 after staff have sent five links in a day.
+
+        **Roles:** `SUPPORT`, `ADMIN`.
+
+        **Problem codes:** 404 `NOT_FOUND`; 409 `ACCOUNT_CLAIMED`.
       operationId: customerRecordSendClaimLink
       parameters:
       - in: path
@@ -9246,8 +13004,20 @@ paths:
       summary: Send a customer the link that claims an imported account
       tags:
       - CustomerRecord
+      x-problem-codes:
+      - 404 NOT_FOUND
+      - 409 ACCOUNT_CLAIMED
+      x-roles:
+      - SUPPORT
+      - ADMIN
   /api/users/{id}/note:
     put:
+      description: |-
+        A note has up to 2,000 characters, and an empty one deletes it.
+
+        **Roles:** `SUPPORT`, `ADMIN`.
+
+        **Problem codes:** 404 `NOT_FOUND`.
       operationId: customerRecordChangeNote
       parameters:
       - in: path
@@ -9270,8 +13040,19 @@ paths:
       summary: Replace the note about a customer
       tags:
       - CustomerRecord
+      x-problem-codes:
+      - 404 NOT_FOUND
+      x-roles:
+      - SUPPORT
+      - ADMIN
   /api/users/{id}/record:
     get:
+      description: |-
+        The record has the names of the groups, and the decisions about advertising with the latest first.
+
+        **Roles:** `SUPPORT`, `ADMIN`.
+
+        **Problem codes:** 404 `NOT_FOUND`.
       operationId: customerRecordCustomerRecord
       parameters:
       - in: path
@@ -9292,8 +13073,17 @@ paths:
       summary: Get what the merchant keeps about a customer
       tags:
       - CustomerRecord
+      x-problem-codes:
+      - 404 NOT_FOUND
+      x-roles:
+      - SUPPORT
+      - ADMIN
   /api/webhooks:
     get:
+      description: |-
+        An endpoint `needsAttention` if it has failed for two hours, or if its answer 410 has turned it off.
+
+        **Roles:** `ADMIN`.
       operationId: webhookEndpointList
       responses:
         "200":
@@ -9309,11 +13099,25 @@ paths:
       summary: List the endpoints of webhooks
       tags:
       - WebhookEndpoint
+      x-roles:
+      - ADMIN
     post:
+      description: |-
+        A shop can have ten endpoints. `docs/integrations.md` describes the events. The call needs a login of the last five minutes.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 401 `INSUFFICIENT_USER_AUTHENTICATION`; 409 `TOO_MANY_WEBHOOKS`; 422 `URL_NOT_ALLOWED`.
       operationId: webhookEndpointAdd
       requestBody:
         content:
           application/json:
+            example:
+              name: Warehouse
+              url: https://warehouse.example.com/winemall
+              topics:
+              - ORDERS
+              active: true
             schema:
               $ref: "#/components/schemas/WebhookForm"
         required: true
@@ -9329,8 +13133,20 @@ paths:
       summary: "Add an endpoint of webhooks, and get its secret once"
       tags:
       - WebhookEndpoint
+      x-problem-codes:
+      - 401 INSUFFICIENT_USER_AUTHENTICATION
+      - 409 TOO_MANY_WEBHOOKS
+      - 422 URL_NOT_ALLOWED
+      x-roles:
+      - ADMIN
   /api/webhooks/{id}:
     delete:
+      description: |-
+        The endpoint gets no further events.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `NOT_FOUND`.
       operationId: webhookEndpointDelete
       parameters:
       - in: path
@@ -9347,7 +13163,17 @@ paths:
       summary: Delete an endpoint of webhooks
       tags:
       - WebhookEndpoint
+      x-problem-codes:
+      - 404 NOT_FOUND
+      x-roles:
+      - ADMIN
     get:
+      description: |-
+        An endpoint `needsAttention` if it has failed for two hours, or if its answer 410 has turned it off.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `NOT_FOUND`.
       operationId: webhookEndpointFind
       parameters:
       - in: path
@@ -9368,7 +13194,17 @@ paths:
       summary: Get an endpoint of webhooks
       tags:
       - WebhookEndpoint
+      x-problem-codes:
+      - 404 NOT_FOUND
+      x-roles:
+      - ADMIN
     put:
+      description: |-
+        What is sent to an endpoint that is not `active` waits until it is. The call needs a login of the last five minutes.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 401 `INSUFFICIENT_USER_AUTHENTICATION`; 404 `NOT_FOUND`; 422 `URL_NOT_ALLOWED`.
       operationId: webhookEndpointChange
       parameters:
       - in: path
@@ -9395,8 +13231,20 @@ paths:
       summary: "Change an endpoint of webhooks, or turn it on or off"
       tags:
       - WebhookEndpoint
+      x-problem-codes:
+      - 401 INSUFFICIENT_USER_AUTHENTICATION
+      - 404 NOT_FOUND
+      - 422 URL_NOT_ALLOWED
+      x-roles:
+      - ADMIN
   /api/webhooks/{id}/deliveries:
     get:
+      description: |-
+        The status of a delivery is `PENDING`, `DELIVERED` or `FAILED`.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `NOT_FOUND`.
       operationId: webhookEndpointDeliveries
       parameters:
       - in: path
@@ -9450,8 +13298,18 @@ paths:
       summary: "List the events of an endpoint, the newest first"
       tags:
       - WebhookEndpoint
+      x-problem-codes:
+      - 404 NOT_FOUND
+      x-roles:
+      - ADMIN
   /api/webhooks/{id}/deliveries/{deliveryId}/resend:
     post:
+      description: |-
+        The answer is the delivery, which is sent before the waiting ones.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `NOT_FOUND`.
       operationId: webhookEndpointResend
       parameters:
       - in: path
@@ -9478,8 +13336,18 @@ paths:
       summary: Send an event to its endpoint again
       tags:
       - WebhookEndpoint
+      x-problem-codes:
+      - 404 NOT_FOUND
+      x-roles:
+      - ADMIN
   /api/webhooks/{id}/resend:
     post:
+      description: |-
+        These events are due at once. The answer is the endpoint.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `NOT_FOUND`.
       operationId: webhookEndpointResendMissing
       parameters:
       - in: path
@@ -9500,8 +13368,18 @@ paths:
       summary: Send all events that an endpoint has not received
       tags:
       - WebhookEndpoint
+      x-problem-codes:
+      - 404 NOT_FOUND
+      x-roles:
+      - ADMIN
   /api/webhooks/{id}/secret:
     post:
+      description: |-
+        A second call within those 24 hours ends the oldest secret at once, and answers `endedEarlierSecret: true`. The call needs a login of the last five minutes.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 401 `INSUFFICIENT_USER_AUTHENTICATION`; 404 `NOT_FOUND`.
       operationId: webhookEndpointReplaceSecret
       parameters:
       - in: path
@@ -9522,8 +13400,19 @@ paths:
       summary: Make a new secret; the previous one signs as well for a day
       tags:
       - WebhookEndpoint
+      x-problem-codes:
+      - 401 INSUFFICIENT_USER_AUTHENTICATION
+      - 404 NOT_FOUND
+      x-roles:
+      - ADMIN
   /api/webhooks/{id}/tests:
     post:
+      description: |-
+        The answer is the delivery, which is sent before the waiting ones.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `NOT_FOUND`.
       operationId: webhookEndpointTest
       parameters:
       - in: path
@@ -9544,8 +13433,16 @@ paths:
       summary: Send a test event to an endpoint
       tags:
       - WebhookEndpoint
+      x-problem-codes:
+      - 404 NOT_FOUND
+      x-roles:
+      - ADMIN
   /api/withdrawals:
     get:
+      description: |-
+        The oldest withdrawal comes first, and `status` is `REQUESTED` by default. `awaited=true` lists all withdrawals whose bottles staff are still waiting for, including those that were refunded in advance.
+
+        **Roles:** `CELLAR`, `SUPPORT`, `ACCOUNTING`, `ADMIN`.
       operationId: withdrawalAll
       parameters:
       - in: query
@@ -9600,8 +13497,19 @@ paths:
       summary: List the returns of all orders
       tags:
       - Withdrawal
+      x-roles:
+      - CELLAR
+      - SUPPORT
+      - ACCOUNTING
+      - ADMIN
   /api/withdrawals/{id}:
     delete:
+      description: |-
+        The order's customer or a member of staff can end it. If staff do, the customer is told of a refusal without a reason.
+
+        **Roles:** `CUSTOMER`.
+
+        **Problem codes:** 404 `NOT_FOUND`; 409 `NOT_WITHDRAWABLE`.
       operationId: withdrawalEnd
       parameters:
       - in: path
@@ -9618,8 +13526,21 @@ paths:
       summary: End a return without a refund
       tags:
       - Withdrawal
+      x-problem-codes:
+      - 404 NOT_FOUND
+      - 409 NOT_WITHDRAWABLE
+      x-roles:
+      - CUSTOMER
   /api/withdrawals/{id}/receipt:
     post:
+      description: |-
+        The bottles are refunded less the `deduction`, unless that was done in advance. With a smaller `quantity`, the received bottles stay in the withdrawal with this id, and the others become a withdrawal of their own. `reason` corrects the customer's, but cannot change whose fault it was after a refund in advance.
+
+        After a change of mind, the rest may lose its coupon or its free delivery, but it never costs more than keeping more of the bottles would. After a fault of the shop, the rest keeps both.
+
+        **Roles:** `CELLAR`, `SUPPORT`, `ADMIN`.
+
+        **Problem codes:** 403 `OWN_ORDER`; 404 `NOT_FOUND`; 409 `NOT_WITHDRAWABLE`.
       operationId: withdrawalTakeBack
       parameters:
       - in: path
@@ -9646,8 +13567,22 @@ paths:
       summary: "Receive returned bottles, and refund them"
       tags:
       - Withdrawal
+      x-problem-codes:
+      - 403 OWN_ORDER
+      - 404 NOT_FOUND
+      - 409 NOT_WITHDRAWABLE
+      x-roles:
+      - CELLAR
+      - SUPPORT
+      - ADMIN
   /api/withdrawals/{id}/refusal:
     post:
+      description: |-
+        The withdrawal ends without a refund. The customer gets `message` by mail and in the timeline.
+
+        **Roles:** `CELLAR`, `SUPPORT`, `ADMIN`.
+
+        **Problem codes:** 403 `OWN_ORDER`; 404 `NOT_FOUND`; 409 `NOT_WITHDRAWABLE`.
       operationId: withdrawalRefuse
       parameters:
       - in: path
@@ -9674,6 +13609,14 @@ paths:
       summary: Refuse a return
       tags:
       - Withdrawal
+      x-problem-codes:
+      - 403 OWN_ORDER
+      - 404 NOT_FOUND
+      - 409 NOT_WITHDRAWABLE
+      x-roles:
+      - CELLAR
+      - SUPPORT
+      - ADMIN
 components:
   responses:
     Problem:
@@ -20193,3 +24136,136 @@ webhooks:
       summary: An administrator tests the endpoint
       tags:
       - WebhookReceiver
+x-tagGroups:
+- name: Find and describe wines
+  tags:
+  - Product
+  - Term
+  - Photo
+  - OwnTerm
+  - RestockSubscription
+  - Unsubscribe
+  - SkuLookup
+- name: Place and follow an order
+  tags:
+  - Order
+  - Timeline
+  - Address
+  - ChangedOrder
+  - StaffAction
+- name: Pay an order
+  tags:
+  - Payment
+  - OrderWays
+  - DirectPayment
+  - PaymentExtension
+  - MoneyEntry
+  - Reinstatement
+  - PaymentNotification
+- name: "Pack, ship and hand over"
+  tags:
+  - Fulfilment
+  - ShipmentImport
+- name: "Cancel, return and refund"
+  tags:
+  - Cancellation
+  - Quote
+  - Refund
+  - Withdrawal
+  - Replacement
+  - OpenRefund
+  - Dispute
+- name: Take part in a sale event
+  tags:
+  - Entry
+  - Wish
+  - ReleaseReminder
+- name: Plan and run a sale event
+  tags:
+  - Event
+  - EventReport
+  - CallOff
+  - Review
+  - RelatedEntry
+- name: Run an allocation
+  tags:
+  - Allocation
+  - List
+- name: Issue and claim coupons
+  tags:
+  - Campaign
+  - CampaignReport
+  - Claim
+  - OwnCoupon
+  - GiveBack
+- name: Log in
+  tags:
+  - Auth
+  - Session
+  - Provider
+  - Passkey
+  - ResetPassword
+  - ClaimAccount
+  - Key
+- name: Sign up and manage an account
+  tags:
+  - Member
+  - SecondFactor
+  - Identification
+  - Advertising
+- name: Keep the inventory
+  tags:
+  - Stock
+  - StockUpdate
+  - Shortage
+  - Replenishment
+  - Delivery
+- name: Import wines
+  tags:
+  - Import
+  - ProductFile
+- name: Look after customers
+  tags:
+  - Customer
+  - CustomerDirectory
+  - CustomerOrder
+  - CustomerClaims
+  - CustomerRecord
+  - CustomerGroup
+  - GroupInvitation
+  - CustomerImport
+  - Directory
+- name: Send and trace mails
+  tags:
+  - Announcement
+  - Notification
+  - NewOrderRecipient
+  - Suppression
+  - SesNotification
+- name: Report sales and payments
+  tags:
+  - Today
+  - SalesReport
+  - Statement
+  - PaymentDifference
+  - SecondPayment
+- name: Set up the shop
+  tags:
+  - Shop
+  - Settings
+  - ShopPicture
+  - Opening
+  - Closure
+  - Staff
+- name: Connect a program
+  tags:
+  - ApiKey
+  - WebhookEndpoint
+  - WebhookReceiver
+- name: Operate the system
+  tags:
+  - Saga
+  - DeadLetters
+  - ShopAudit
+  - Finding
+  - Databases

@@ -5,8 +5,8 @@ import type { components } from "./schemas";
 export type Api = components["schemas"];
 
 /**
- * `T` with narrower types for some fields, where `docs/http-api.md` promises more than the OpenAPI
- * document says.
+ * `T` with narrower types for some fields, where the description of an operation promises more than
+ * its schema says.
  */
 type Narrowed<T, Fields extends { [K in keyof Fields]: T[K & keyof T] }> = T & Fields;
 

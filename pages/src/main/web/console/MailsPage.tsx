@@ -13,7 +13,7 @@ import { NewOrderMails } from "./NewOrderMails";
 import { Rows, useSearch, type Column } from "./Rows";
 import { Runbook } from "./Runbook";
 import { Since } from "./Since";
-import { has } from "./staff";
+import { has, mayCall } from "./staff";
 import { text } from "./text";
 import { Board, Reason } from "./Board";
 
@@ -50,7 +50,7 @@ export function MailsPage() {
   };
   return (
     <Board title={text.areas.mails}>
-      {has() && <NewOrderMails />}
+      {mayCall("PUT /api/notifications/new-order-recipients") && <NewOrderMails />}
       <SearchForm label={text.find} hint={text.recipient}>
         <Select
           name="status"
@@ -61,7 +61,7 @@ export function MailsPage() {
           ]}
         />
       </SearchForm>
-      {has() && ["FAILED", "IN_DOUBT"].includes(query.get("status") ?? "") && (
+      {has("ADMIN") && ["FAILED", "IN_DOUBT"].includes(query.get("status") ?? "") && (
         <Runbook section="mails-do-not-leave" />
       )}
       <Rows

@@ -1,65 +1,69 @@
 import type { Order } from "../common/api";
 import type { Member, Role } from "../common/member";
 import { createStore } from "../common/store";
+import roles from "./roles.json";
+
+/** A call that is only for staff. roles.json is generated with the description of the API. */
+type Call = keyof typeof roles;
 
 /**
  * The groups are the entries of the menu, and their areas are the tabs above a page. Each area
- * lists the roles that can use it besides ADMIN. The API checks the roles again.
+ * names its main calls, and is shown to the staff who may make them.
  */
 const MENU = {
   start: {
-    overview: ["CELLAR", "SUPPORT"],
+    overview: ["GET /api/today"],
   },
   orders: {
-    orders: ["CELLAR", "SUPPORT", "ACCOUNTING"],
-    packing: ["CELLAR", "SUPPORT"],
-    deliveries: ["CELLAR"],
-    pickup: ["CELLAR"],
-    returns: ["CELLAR", "SUPPORT"],
-    counter: ["CELLAR", "SUPPORT"],
+    orders: ["GET /api/orders/{id}/actions"],
+    packing: ["GET /api/today"],
+    deliveries: ["POST /api/orders/{id}/delivery"],
+    pickup: ["GET /api/pickups"],
+    returns: ["POST /api/withdrawals/{id}/receipt"],
+    counter: ["GET /api/products/shortages"],
   },
   wines: {
-    stock: ["CELLAR"],
-    stockFile: ["CELLAR"],
-    newWine: [],
-    wineImport: [],
-    wineTerms: [],
+    stock: ["GET /api/products/{id}/stock"],
+    stockFile: ["POST /api/products/stock-updates/files"],
+    newWine: ["POST /api/products"],
+    wineImport: ["POST /api/products/imports/jobs"],
+    wineTerms: ["PUT /api/products/terms/own"],
   },
   releases: {
-    events: [],
-    allocations: [],
+    events: ["POST /api/events"],
+    allocations: ["GET /api/allocations"],
   },
   customers: {
-    customers: ["SUPPORT"],
-    customerImport: [],
-    customerGroups: [],
-    announcements: [],
-    coupons: [],
-    mails: ["SUPPORT"],
+    customers: ["GET /api/customers/directory"],
+    customerImport: ["POST /api/users/imports"],
+    customerGroups: ["POST /api/customer-groups"],
+    announcements: ["GET /api/announcements"],
+    coupons: ["POST /api/coupon-campaigns"],
+    mails: ["GET /api/notifications"],
   },
   finances: {
-    sales: ["SUPPORT", "ACCOUNTING"],
-    payments: ["SUPPORT", "ACCOUNTING"],
-    transfers: ["SUPPORT"],
+    sales: ["GET /api/reports/sales"],
+    payments: ["GET /api/payments/statement"],
+    transfers: ["POST /api/orders/{id}/money-entries", "GET /api/payments/statement"],
   },
   settings: {
-    settings: [],
-    deliverySettings: [],
-    orderSettings: [],
-    legalSettings: [],
-    holidays: [],
-    staff: [],
-    integrations: [],
-    opening: [],
-    settingsHistory: [],
+    settings: ["GET /api/settings"],
+    deliverySettings: ["PUT /api/settings/delivery"],
+    orderSettings: ["PUT /api/settings/times-to-pay"],
+    legalSettings: ["PUT /api/settings/terms"],
+    holidays: ["PUT /api/closure"],
+    staff: ["GET /api/staff"],
+    integrations: ["GET /api/webhooks"],
+    opening: ["GET /api/opening"],
+    settingsHistory: ["GET /api/settings/changes"],
   },
   machinery: {
-    system: [],
-    sagas: [],
-    deadLetters: [],
-    audit: [],
+    system: ["GET /api/databases"],
+    sagas: ["GET /api/sagas"],
+    deadLetters: ["GET /api/dead-letters"],
+    audit: ["GET /api/audit/latest"],
   },
-} satisfies Record<string, Record<string, Role[]>>;
+} satisfies Record<string, Record<string, Call[]>>;
 
 export type Group = keyof typeof MENU;
 
@@ -69,21 +73,23 @@ export const GROUPS = Object.keys(MENU) as Group[];
 
 export const areasIn = (group: Group) => Object.keys(MENU[group]) as Area[];
 
-const NEEDS: Record<Area, Role[]> = Object.assign({}, ...Object.values(MENU));
+const NEEDS: Record<Area, Call[]> = Object.assign({}, ...Object.values(MENU));
 
-/** The areas that a role other than ADMIN can use. */
+const allows = (role: Role | undefined, calls: Call[]) =>
+  role !== undefined && calls.every((call) => roles[call].includes(role));
+
+/** The areas that a role can use. */
 export const areasOf = (role: Role) =>
-  GROUPS.flatMap(areasIn).filter((area) => NEEDS[area].includes(role));
+  GROUPS.flatMap(areasIn).filter((area) => allows(role, NEEDS[area]));
 
 /** The logged-in member of staff. */
 export const staff = createStore<Member | undefined>(undefined);
 
-export const has = (...roles: Role[]) => {
-  const role = staff.get()?.role;
-  return role === "ADMIN" || (role !== undefined && roles.includes(role));
-};
+export const has = (role: Role) => staff.get()?.role === "ADMIN" || staff.get()?.role === role;
 
-export const may = (area: Area) => has(...NEEDS[area]);
+export const mayCall = (...calls: Call[]) => allows(staff.get()?.role, calls);
+
+export const may = (area: Area) => mayCall(...NEEDS[area]);
 
 /** Only administrators may handle their own orders. The API leaves the customer out of these. */
 export const isBarredFrom = (order: Order) => !has("ADMIN") && !order.customerId;

@@ -6,6 +6,10 @@
     </encoder>
   </appender>
   <appender name="ERRORS" class="com.winemall.shop.LoggedErrors"/>
+  <appender name="UNDECLARED" class="com.winemall.test.UndeclaredProblems"/>
+  <logger name="com.winemall.starter.openapi.UndeclaredProblemLog" level="DEBUG">
+    <appender-ref ref="UNDECLARED"/>
+  </logger>
   <logger name="com.winemall" level="INFO"/>
   <root level="WARN">
     <appender-ref ref="CONSOLE"/>

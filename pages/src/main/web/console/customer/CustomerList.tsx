@@ -8,7 +8,7 @@ import { Select } from "../../common/SearchForm";
 import { useAction } from "../../common/useAction";
 import { useLoaded, type Loaded } from "../../common/useLoaded";
 import { Rows, useSearch } from "../Rows";
-import { has } from "../staff";
+import { mayCall } from "../staff";
 import { text } from "../text";
 import { changeMembers, GroupField, type CustomerGroup } from "./groups";
 
@@ -48,7 +48,7 @@ export function CustomerList({ groups }: { groups: Loaded<CustomerGroup[]> }) {
     setSelected([...new Set([...selected, ...ids])].slice(0, SELECTED_MAX));
   const namesOf = (ids: string[]) =>
     groups.data?.flatMap(({ id, name }) => (ids.includes(id) ? name : [])).join(", ");
-  const maySelect = has("ADMIN");
+  const maySelect = mayCall("POST /api/customer-groups/{id}/members");
 
   const name = ({ account: { id, name, email, unclaimed } }: Row) => (
     <div class="customer">

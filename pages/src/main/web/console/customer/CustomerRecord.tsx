@@ -12,7 +12,7 @@ import { Action } from "../Action";
 import { DeleteButton } from "../DeleteButton";
 import { Fact } from "../Fact";
 import { Section } from "../Section";
-import { has } from "../staff";
+import { mayCall } from "../staff";
 import { text } from "../text";
 import { TextArea } from "../TextArea";
 import { changeMembers, useGroups } from "./groups";
@@ -76,7 +76,7 @@ export function CustomerRecord({ of: member, reload }: Props) {
                 defaultValue={record.note}
               />
             </Action>
-            {has("ADMIN") && <GroupsOf of={member} reload={changed} />}
+            {mayCall("POST /api/customer-groups/{id}/members") && <GroupsOf of={member} reload={changed} />}
           </div>
           {record.advertising.length > 0 && (
             <details>
@@ -188,7 +188,7 @@ export function Unclaimed({ of: { id, name } }: { of: Member }) {
         <button class="button" type="button" aria-disabled={isBusy} onClick={() => void run(send)}>
           {words.sendLink}
         </button>
-        {has("ADMIN") && (
+        {mayCall("DELETE /api/users/{id}") && (
           <DeleteButton
             name={name}
             path={apiPath("/api/users/{id}", { id })}

@@ -5,7 +5,7 @@ import { call } from "../../common/session";
 import { useLoaded } from "../../common/useLoaded";
 import { Action } from "../Action";
 import { Section } from "../Section";
-import { has } from "../staff";
+import { mayCall } from "../staff";
 import { text } from "../text";
 
 const words = text.customers.limit;
@@ -25,7 +25,7 @@ export function UnpaidLimit({ of: id }: { of: string }) {
         {words.applies({ bottles: Math.max(shopBottlesMax, raised?.bottlesMax ?? 0) })}{" "}
         {raised && words.raisedBy({ name: raised.setBy, day: day(raised.setAt) })}
       </p>
-      {has("ADMIN") && (
+      {mayCall("PUT /api/customers/{id}/unpaid-limit") && (
         <Action
           title={words.raise}
           button={words.save}
@@ -44,7 +44,7 @@ export function UnpaidLimit({ of: id }: { of: string }) {
           />
         </Action>
       )}
-      {has("ADMIN") && raised && (
+      {mayCall("DELETE /api/customers/{id}/unpaid-limit") && raised && (
         <Action
           title={words.reset}
           button={words.resetNow}

@@ -10,7 +10,7 @@ import { useLoaded } from "../../common/useLoaded";
 import { Action } from "../Action";
 import { benchOf } from "../packing/orders";
 import paths from "../paths.json";
-import { has } from "../staff";
+import { has, mayCall } from "../staff";
 import { text } from "../text";
 import { CarrierField } from "./CarrierField";
 import { GiveMoneyBack, RecordMoney, Reinstate } from "./RecordMoney";
@@ -60,7 +60,7 @@ export function OrderActions({ order, withdrawals, reload }: Props) {
         : undefined;
   const isPaid = order.status === "PREPARING";
   const offered = useLoaded(isPaid && !order.fulfilment ? "/api/fulfilment" : undefined).data;
-  const mayGiveOut = has("CELLAR") && !order.hold;
+  const mayGiveOut = mayCall("POST /api/orders/{id}/shipment") && !order.hold;
   const isSent = order.fulfilment?.type === "DELIVERY";
   const isCollected = order.fulfilment?.type === "PICKUP";
   const next = mayGiveOut ? nextStepOf(order) : undefined;
@@ -116,7 +116,7 @@ export function OrderActions({ order, withdrawals, reload }: Props) {
           <ShipmentFields />
         </Action>
       )}
-      {has("CELLAR") && order.status === "SHIPPING" && !order.refunded && (
+      {mayCall("POST /api/orders/{id}/delivery") && order.status === "SHIPPING" && !order.refunded && (
         <Action
           title={text.deliver}
           isMain={next === "deliver"}
@@ -135,7 +135,7 @@ export function OrderActions({ order, withdrawals, reload }: Props) {
       {(isSent || (!isCollected && offered?.delivery)) && hasOpenAddress(order) && (
         <ChangeAddress order={order} reload={reload} isForStaff Form={Action} />
       )}
-      {has("CELLAR") && isPaid && order.packedAt && (
+      {mayCall("DELETE /api/orders/{id}/packing") && isPaid && order.packedAt && (
         <Action
           title={text.unpack}
           done={text.saved}
@@ -145,7 +145,7 @@ export function OrderActions({ order, withdrawals, reload }: Props) {
           <p>{text.unpackDetail}</p>
         </Action>
       )}
-      {has("CELLAR") && order.status === "SHIPPING" && !order.refunded && (
+      {mayCall("POST /api/orders/{id}/shipment") && order.status === "SHIPPING" && !order.refunded && (
         <Action
           title={text.correctShipment}
           done={text.saved}
@@ -155,7 +155,7 @@ export function OrderActions({ order, withdrawals, reload }: Props) {
           <ShipmentFields of={order.shipment} />
         </Action>
       )}
-      {has("CELLAR") && order.status === "SHIPPING" && !order.refunded && (
+      {mayCall("DELETE /api/orders/{id}/shipment") && order.status === "SHIPPING" && !order.refunded && (
         <Action
           title={text.undoShipment}
           done={text.saved}
@@ -165,7 +165,7 @@ export function OrderActions({ order, withdrawals, reload }: Props) {
           <p>{text.undoShipmentDetail}</p>
         </Action>
       )}
-      {has("CELLAR") && order.status === "DELIVERED" && (
+      {mayCall("DELETE /api/orders/{id}/delivery") && order.status === "DELIVERED" && (
         <Action
           title={text.undoDelivery}
           done={text.saved}
@@ -175,7 +175,7 @@ export function OrderActions({ order, withdrawals, reload }: Props) {
           <p>{text.undoDeliveryDetail}</p>
         </Action>
       )}
-      {has("CELLAR") && order.status === "READY" && (
+      {mayCall("DELETE /api/orders/{id}/readiness") && order.status === "READY" && (
         <Action
           title={text.undoReadiness}
           done={text.saved}
@@ -197,13 +197,13 @@ export function OrderActions({ order, withdrawals, reload }: Props) {
       {has("SUPPORT") && order.status === "NOTPAYED" && order.fulfilment && (
         <PaymentMethodForCaller order={order} reload={reload} />
       )}
-      {has("SUPPORT") &&
+      {mayCall("POST /api/orders/{id}/refunds") &&
         PAID.includes(order.status) &&
         order.hold !== "DISPUTE" &&
         order.hold !== "IN_DOUBT" && (
           <RefundForm order={order} withdrawals={withdrawals} reload={reload} />
         )}
-      {has("SUPPORT") && GONE_OUT.includes(order.status) && !order.hold && !order.refunded && (
+      {mayCall("POST /api/orders/{id}/replacements") && GONE_OUT.includes(order.status) && !order.hold && !order.refunded && (
         <ReplacementForm order={order} reload={reload} />
       )}
       {dueAt && (

@@ -16,7 +16,7 @@ import { allOrders, benchOf, isToGiveOut } from "../packing/orders";
 import { Steps } from "../packing/Steps";
 import { Rows, type Column } from "../Rows";
 import { Since } from "../Since";
-import { has } from "../staff";
+import { mayCall } from "../staff";
 import { text } from "../text";
 import { CarrierField } from "./CarrierField";
 import { Destination } from "./Destination";
@@ -100,7 +100,7 @@ export function PackingPage() {
       const markPacked = () => attempt(row.id, async () => update(await pack(row)));
       return (
         <div class="row">
-          {has("CELLAR") && (
+          {mayCall("POST /api/orders/{id}/packing") && (
             <a class="button" href={benchOf(row)}>
               {text.checkBottles}
             </a>
@@ -110,7 +110,7 @@ export function PackingPage() {
           ) : row.packedAt ? (
             <span class="badge success">{text.packed}</span>
           ) : (
-            has("CELLAR") &&
+            mayCall("POST /api/orders/{id}/packing") &&
             isToPack(order) && (
               <button
                 class="button"
@@ -128,7 +128,7 @@ export function PackingPage() {
   };
   return (
     <Board title={text.areas.packing}>
-      {has("CELLAR") && <Steps q={search.q} isPickupOnly={isPickupOnly} />}
+      {mayCall("POST /api/orders/{id}/packing") && <Steps q={search.q} isPickupOnly={isPickupOnly} />}
       <SearchForm label={text.find} hint={text.findOrder}>
         <Select
           name="status"
@@ -155,7 +155,7 @@ export function PackingPage() {
               if (hold) return <span class="badge danger">{text.holdReasons[hold]}</span>;
               if (status !== "PREPARING") return changed[id] && text.orderStates[status];
               if (isOver && !numbers[id]) return <Gone id={id} />;
-              if (!has("CELLAR")) return null;
+              if (!mayCall("POST /api/orders/{id}/packing")) return null;
               return isPickupOnly || row.fulfilment?.type === "PICKUP" ? (
                 <button
                   class="button"
@@ -179,7 +179,7 @@ export function PackingPage() {
         isPaged
         aside={
           <>
-            {status === "PREPARING" && has("CELLAR") && !isPickupOnly && (
+            {status === "PREPARING" && mayCall("POST /api/orders/{id}/shipment") && !isPickupOnly && (
               <ConfirmButton
                 label={text.packAll}
                 title={text.packAll}
@@ -201,7 +201,7 @@ export function PackingPage() {
           </>
         }
       />
-      {status === "PREPARING" && has("CELLAR") && !isPickupOnly && (
+      {status === "PREPARING" && mayCall("POST /api/orders/{id}/shipment") && !isPickupOnly && (
         <form class="row" onSubmit={ship}>
           <p>{text.typeNumbers}</p>
           <CarrierField />

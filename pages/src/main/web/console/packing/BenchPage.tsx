@@ -13,7 +13,7 @@ import { CarrierField } from "../order/CarrierField";
 import { shortId, winesOf } from "../order/OrdersPage";
 import paths from "../paths.json";
 import { Section } from "../Section";
-import { has } from "../staff";
+import { mayCall } from "../staff";
 import { text } from "../text";
 import { benchOf, isToGiveOut, nextOf, slipOf, WAITING } from "./orders";
 import { Recipient } from "./Recipient";
@@ -62,7 +62,7 @@ export function BenchPage({ id }: { id: string }) {
       }
     >
       <Section title={isOpen ? text.intoTheBox : winesOf(order)} span={7}>
-        {isOpen && has("CELLAR") ? (
+        {isOpen && mayCall("POST /api/orders/{id}/packing") ? (
           // If a refund changes the lines during packing, the count of bottles starts again.
           <Packing
             key={order.lines.map((it) => `${it.productId} ${it.quantity}`).join()}

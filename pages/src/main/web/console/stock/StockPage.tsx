@@ -8,7 +8,7 @@ import { Board } from "../Board";
 import paths from "../paths.json";
 import { Rows, useSearch } from "../Rows";
 import { Since } from "../Since";
-import { has } from "../staff";
+import { mayCall } from "../staff";
 import { text } from "../text";
 import { WineList } from "./WineList";
 import { titleOf } from "../../common/wineTexts";
@@ -30,7 +30,7 @@ export function StockPage() {
     <Board
       title={text.areas.stock}
       action={
-        has() && (
+        mayCall("POST /api/products") && (
           <a class="button primary" href={paths.newWine}>
             {text.areas.newWine}
           </a>

@@ -14,7 +14,7 @@ import { messages } from "../../messages";
 import { showOutcome } from "../Outcome";
 import paths from "../paths.json";
 import { Rows, useSearch } from "../Rows";
-import { has } from "../staff";
+import { mayCall } from "../staff";
 import { text } from "../text";
 import { useFreeUnits } from "./useFreeUnits";
 import { WineStatus } from "./WineStatus";
@@ -91,7 +91,7 @@ export function WineList({ search }: { search: WineSearch }) {
   };
   const name = (wine: Wine) => (
     <div class="selectable">
-      {has() && (
+      {mayCall("PATCH /api/products") && (
         <input
           type="checkbox"
           aria-label={words.select({ wine: titleOf(wine) })}
@@ -125,7 +125,7 @@ export function WineList({ search }: { search: WineSearch }) {
         none={text.noWines}
         isPaged
         aside={
-          has() &&
+          mayCall("PATCH /api/products") &&
           total > 0 && (
             <button class="button" type="button" onClick={() => select(loaded.data!.content)}>
               {text.selectPage}

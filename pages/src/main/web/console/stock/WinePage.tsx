@@ -16,7 +16,7 @@ import paths from "../paths.json";
 import { Rows } from "../Rows";
 import { Section } from "../Section";
 import { Since } from "../Since";
-import { has, may } from "../staff";
+import { may, mayCall } from "../staff";
 import { text } from "../text";
 import { Replenishments } from "./StockPage";
 import { Amount, changesOf, WineFields } from "./WineFields";
@@ -53,18 +53,18 @@ export function WinePage({ id }: { id: string }) {
           <a class="push" href={`/products/${id}`}>
             {text.asCustomersSee}
           </a>
-          {has() && (
+          {mayCall("POST /api/products") && (
             <a class="button" href={`${paths.newWine}?copy=${id}`}>
               {text.nextVintage}
             </a>
           )}
-          {has() && (
+          {mayCall("DELETE /api/products/{id}") && (
             <DeleteButton name={title} path={path} detail={text.undo.wine} list={paths.stock} />
           )}
         </header>
         <Outcome />
         <div class="actions">
-          {has() && (
+          {mayCall("PATCH /api/products/{id}") && (
             <Action
               title={text.editWine}
               isMain={status !== "DRAFT"}
@@ -86,7 +86,7 @@ export function WinePage({ id }: { id: string }) {
           )}
           <Action
             title={text.receive}
-            isMain={!has()}
+            isMain={!mayCall("PATCH /api/products/{id}")}
             button={text.receiveNow}
             done={text.received}
             isCumulative
@@ -120,7 +120,7 @@ export function WinePage({ id }: { id: string }) {
             />
             <Field name="reason" label={text.reason} maxLength={500} required />
           </Action>
-          {has() && (
+          {mayCall("PATCH /api/products/{id}") && (
             <>
               <Action
                 title={
@@ -190,7 +190,7 @@ export function WinePage({ id }: { id: string }) {
         {stock.data && <StockBar stock={stock.data} />}
         <Rows
           title={text.ledger}
-          span={has() ? 7 : 12}
+          span={mayCall("PATCH /api/products/{id}") ? 7 : 12}
           path={apiPath("/api/products/{id}/movements", { id, size: 25 })}
           idOf={(movement) => String(movement.id)}
           columns={[
@@ -207,7 +207,7 @@ export function WinePage({ id }: { id: string }) {
           none={text.noMovements}
           isPaged
         />
-        {has() && <WinePhoto wine={wine.data} reload={wine.reload} />}
+        {mayCall("POST /api/products/{id}/photos") && <WinePhoto wine={wine.data} reload={wine.reload} />}
         <Replenishments of={id} span={12} />
       </div>
     </Page>

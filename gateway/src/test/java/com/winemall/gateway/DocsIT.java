@@ -2,6 +2,10 @@ package com.winemall.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.winemall.gateway.routing.UpstreamService;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
@@ -53,16 +57,22 @@ class DocsIT {
     }
 
     @Test
-    void the_documents_of_all_services_are_listed() {
-        var documents = Client.of(port).get("/docs/services.json").json();
+    void the_page_has_one_description_of_the_whole_api() throws IOException {
+        var answer = Client.of(port).get("/docs/openapi.yaml");
 
-        assertThat(documents).hasSize(6);
-        assertThat(documents)
-                .allSatisfy(document -> {
-                    var answer = Client.of(port).get(document.path("url").asString());
+        assertThat(answer.status()).isEqualTo(200);
+        assertThat(answer.header("Content-Type")).isEqualTo("application/yaml");
+        assertThat(answer.body()).isEqualTo(Files.readString(Path.of("../docs/openapi.yaml")));
+    }
+
+    @Test
+    void each_service_publishes_its_own_part() {
+        assertThat(UpstreamService.values())
+                .hasSize(6)
+                .allSatisfy(service -> {
+                    var answer = Client.of(port).get("/docs/api/" + service.label());
                     assertThat(answer.status()).isEqualTo(200);
-                    assertThat(answer.json().path("of").asString())
-                            .isEqualTo(document.path("name").asString());
+                    assertThat(answer.json().path("of").asString()).isEqualTo(service.label());
                 });
     }
 

@@ -1,10 +1,8 @@
 package com.winemall.orchestrator;
 
-import com.winemall.starter.security.AccessRules;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.context.properties.ConfigurationPropertiesScan;
-import org.springframework.context.annotation.Bean;
 
 @SpringBootApplication
 @ConfigurationPropertiesScan
@@ -12,18 +10,5 @@ public class OrchestratorApplication {
 
     public static void main(String[] arguments) {
         SpringApplication.run(OrchestratorApplication.class, arguments);
-    }
-
-    @Bean
-    AccessRules accessRules() {
-        return requests ->
-                requests.requestMatchers(
-                                "/api/sagas/**",
-                                "/api/audit/**",
-                                "/api/dead-letters/**",
-                                "/api/databases/**")
-                        .hasRole("ADMIN")
-                        .requestMatchers("/api/orders/*/timeline")
-                        .authenticated();
     }
 }

@@ -6,6 +6,7 @@ import com.winemall.audit.order.CouponRepairApi;
 import com.winemall.audit.order.OrderTrace;
 import com.winemall.contracts.CustomerId;
 import com.winemall.coupon.code.Code;
+import jakarta.annotation.security.RolesAllowed;
 import java.time.Clock;
 import java.util.List;
 import java.util.UUID;
@@ -26,6 +27,7 @@ class CouponRepairController implements CouponRepairApi {
         this.clock = clock;
     }
 
+    @RolesAllowed("ADMIN")
     @Override
     public OrderTrace trace(UUID id) {
         return jdbc.sql(
@@ -44,6 +46,7 @@ class CouponRepairController implements CouponRepairApi {
                 .orElse(OrderTrace.NONE);
     }
 
+    @RolesAllowed("ADMIN")
     @Override
     public boolean redeem(UUID id, LostRedemption body, boolean preview) {
         return transaction.execute(_ -> redeemLocked(id, body, preview));

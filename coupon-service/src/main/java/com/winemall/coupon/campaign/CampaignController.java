@@ -7,6 +7,7 @@ import com.winemall.starter.IdGenerator;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.idempotency.Idempotency;
 import com.winemall.starter.web.idempotency.TakesIdempotencyKey;
@@ -14,7 +15,8 @@ import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
-import io.swagger.v3.oas.annotations.security.SecurityRequirements;
+import jakarta.annotation.security.PermitAll;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
@@ -62,7 +64,14 @@ class CampaignController {
         this.clock = clock;
     }
 
-    @Operation(summary = "Create a coupon campaign")
+    @Operation(
+            summary = "Create a coupon campaign",
+            description =
+                    """
+                    The `type` of the discount is `AMOUNT` or `PERCENT`. A campaign has up to
+                    1,000,000 coupons.
+                    """)
+    @RolesAllowed("ADMIN")
     @PostMapping
     @TakesIdempotencyKey
     @ApiResponse(
@@ -90,7 +99,11 @@ class CampaignController {
     }
 
     /// Resumes claims. A campaign pauses by itself when the counts in Redis and PostgreSQL differ.
-    @Operation(summary = "Resume a campaign that has paused")
+    @Operation(
+            summary = "Resume a campaign that has paused",
+            description = "A campaign pauses by itself when Redis and PostgreSQL differ.")
+    @RolesAllowed("ADMIN")
+    @ProblemCodes("404 CAMPAIGN_NOT_FOUND")
     @PostMapping("/{campaignId}/resume")
     Campaign resume(@PathVariable UUID campaignId, Caller caller) {
         var campaign = one(campaignId);
@@ -105,7 +118,15 @@ class CampaignController {
     /// Ends a campaign early, for example because it was leaked or has a mistyped discount. An
     /// order that uses a coupon at this moment keeps its discount; if it ends unpaid, a revoked
     /// coupon stays invalid.
-    @Operation(summary = "End a coupon campaign")
+    @Operation(
+            summary = "End a coupon campaign",
+            description =
+                    """
+                    No more coupons can be claimed or issued. With `revoke`, the unused coupons
+                    become invalid.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes("404 CAMPAIGN_NOT_FOUND")
     @PostMapping("/{campaignId}/close")
     Campaign close(
             @PathVariable UUID campaignId, @Valid @RequestBody CloseCampaign body, Caller caller) {
@@ -124,7 +145,15 @@ class CampaignController {
     }
 
     /// Answers 202, because the queue is served from the new coupons afterwards.
-    @Operation(summary = "Add coupons to a campaign")
+    @Operation(
+            summary = "Add coupons to a campaign",
+            description =
+                    """
+                    The new coupons go to the waitlist first. The answer is `CAMPAIGN_NOT_OPEN`
+                    after the campaign's end.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes({"404 CAMPAIGN_NOT_FOUND", "409 CAMPAIGN_LIMIT_REACHED", "409 CAMPAIGN_NOT_OPEN"})
     @PostMapping("/{campaignId}/issues")
     @TakesIdempotencyKey
     @ApiResponse(
@@ -156,15 +185,27 @@ class CampaignController {
                 "A campaign has at most " + Campaign.TOTAL_MAX + " coupons");
     }
 
-    @Operation(summary = "List the coupon campaigns")
-    @SecurityRequirements
+    @Operation(
+            summary = "List the coupon campaigns",
+            description =
+                    """
+                    Customers claim a coupon with `POST /api/coupon-campaigns/{campaignId}/claims`.
+                    """)
+    @PermitAll
     @GetMapping
     PageOf<Campaign> list(@Valid Paging paging) {
         return campaigns.page(paging);
     }
 
-    @Operation(summary = "Get a coupon campaign")
-    @SecurityRequirements
+    @Operation(
+            summary = "Get a coupon campaign",
+            description =
+                    """
+                    A claim shortly before the start takes part in a lottery, and `lotteryHash` is
+                    the hash of that lottery's secret.
+                    """)
+    @PermitAll
+    @ProblemCodes("404 CAMPAIGN_NOT_FOUND")
     @GetMapping("/{campaignId}")
     Campaign one(@PathVariable UUID campaignId) {
         return campaigns

@@ -10,12 +10,14 @@ import com.winemall.firstcome.proof.AdmissionReceipts;
 import com.winemall.firstcome.upkeep.PoolAudit;
 import com.winemall.firstcome.upkeep.PoolAudits;
 import com.winemall.firstcome.upkeep.Pools;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
-import io.swagger.v3.oas.annotations.security.SecurityRequirements;
+import jakarta.annotation.security.PermitAll;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.Map;
@@ -50,14 +52,26 @@ class CampaignReportController {
         this.receipts = receipts;
     }
 
-    @Operation(summary = "Get the statistics of a campaign")
-    @SecurityRequirements
+    @Operation(
+            summary = "Get the statistics of a campaign",
+            description =
+                    """
+                    The answer has the counts `requests`, `admitted`, `waiting`, `duplicates` and
+                    `givenBack`, in total and for each second. Once the campaign has ended, `series`
+                    has only the last 90 days.
+                    """)
+    @PermitAll
+    @ProblemCodes("404 CAMPAIGN_NOT_FOUND")
     @GetMapping("/{campaignId}/statistics")
     PoolStatistics statistics(@PathVariable UUID campaignId) {
         return statistics.of(pool(campaignId).poolId());
     }
 
-    @Operation(summary = "Compare a campaign in Redis and in the database")
+    @Operation(
+            summary = "Compare a campaign in Redis and in the database",
+            description = "The answer has the same counts from both, which should agree.")
+    @RolesAllowed("ADMIN")
+    @ProblemCodes("404 CAMPAIGN_NOT_FOUND")
     @GetMapping("/{campaignId}/audit")
     PoolAudit audit(@PathVariable UUID campaignId) {
         return audits.audit(campaignId)
@@ -66,7 +80,15 @@ class CampaignReportController {
 
     /// The log is available only after the last admission is written, because an unfinished log
     /// proves nothing.
-    @Operation(summary = "Download the admission log of a campaign")
+    @Operation(
+            summary = "Download the admission log of a campaign",
+            description =
+                    """
+                    The log is available once the campaign has ended. `docs/admission-log.md`
+                    describes it.
+                    """)
+    @RolesAllowed("CUSTOMER")
+    @ProblemCodes({"404 CAMPAIGN_NOT_FOUND", "409 CAMPAIGN_NOT_OVER"})
     @GetMapping("/{campaignId}/admissions")
     @ApiResponse(
             responseCode = "200",
@@ -86,8 +108,10 @@ class CampaignReportController {
     }
 
     /// The public keys that verify receipts, as a JWK set.
-    @Operation(summary = "Get the public keys of the receipts of claims")
-    @SecurityRequirements
+    @Operation(
+            summary = "Get the public keys of the receipts of claims",
+            description = "The answer is a JWK set.")
+    @PermitAll
     @GetMapping("/receipt-keys")
     Map<String, Object> receiptKeys() {
         return receipts.publicKeys();

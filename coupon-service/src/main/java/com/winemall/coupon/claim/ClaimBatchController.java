@@ -1,6 +1,8 @@
 package com.winemall.coupon.claim;
 
 import com.winemall.firstcome.batches.EntryBatches;
+import com.winemall.starter.security.AccessRules;
+import jakarta.annotation.security.RolesAllowed;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
@@ -17,6 +19,7 @@ class ClaimBatchController {
         this.claims = claims;
     }
 
+    @RolesAllowed(AccessRules.SERVICE)
     @PostMapping("/batches/claims")
     EntryBatches.Replies claim(@RequestBody EntryBatches.Batch batch) {
         return batches.answer(batch, claims);

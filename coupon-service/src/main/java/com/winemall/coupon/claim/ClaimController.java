@@ -3,6 +3,7 @@ package com.winemall.coupon.claim;
 import com.winemall.contracts.CampaignId;
 import com.winemall.coupon.CouponApiProblem;
 import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.idempotency.Idempotency;
 import com.winemall.starter.web.idempotency.TakesIdempotencyKey;
@@ -10,6 +11,7 @@ import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.UUID;
 import org.springframework.http.HttpStatus;
@@ -38,7 +40,24 @@ class ClaimController {
         this.idempotency = idempotency;
     }
 
-    @Operation(summary = "Claim a coupon, or a place in the queue for one")
+    @Operation(
+            summary = "Claim a coupon, or a place in the queue for one",
+            description =
+                    """
+                    The answer is 201 with the outcome `ASSIGNED` and a `couponCode`, or 202 with
+                    `WAITING` and a `position` on the waitlist. A repeated claim gets 200 with the
+                    current state. `CAMPAIGN_NOT_OPEN` is the answer before `validFrom`, after
+                    `validUntil` and while the campaign is paused. The answer is 503 while Redis is
+                    down.
+                    """)
+    @RolesAllowed("CUSTOMER")
+    @ProblemCodes({
+        "403 EMAIL_NOT_CONFIRMED",
+        "403 INELIGIBLE",
+        "404 CAMPAIGN_NOT_FOUND",
+        "409 CAMPAIGN_NOT_OPEN",
+        "503 SELLING_STOPPED"
+    })
     @PostMapping
     @TakesIdempotencyKey
     @ApiResponse(
@@ -60,7 +79,11 @@ class ClaimController {
         return claiming.answerAlone(campaignId, claiming.check(caller, campaign, key, null));
     }
 
-    @Operation(summary = "Get the customer's claim")
+    @Operation(
+            summary = "Get the customer's claim",
+            description = "The answer has the customer's coupon, or the place on the waitlist.")
+    @RolesAllowed("CUSTOMER")
+    @ProblemCodes({"404 CAMPAIGN_NOT_FOUND", "404 CLAIM_NOT_FOUND", "409 CAMPAIGN_NOT_OPEN"})
     @GetMapping("/me")
     ResponseEntity<ClaimResponse> mine(@PathVariable UUID campaignId, Caller caller) {
         var campaign = new CampaignId(campaignId);
@@ -70,7 +93,15 @@ class ClaimController {
     }
 
     /// Leaves the queue.
-    @Operation(summary = "Leave the queue of a campaign")
+    @Operation(
+            summary = "Leave the queue of a campaign",
+            description =
+                    """
+                    A customer who has a coupon gives it back with `DELETE /api/coupons/{code}`
+                    instead.
+                    """)
+    @RolesAllowed("CUSTOMER")
+    @ProblemCodes("404 NOT_IN_QUEUE")
     @DeleteMapping("/me")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void leave(@PathVariable UUID campaignId, Caller caller) {
@@ -86,7 +117,16 @@ class ClaimController {
 
     /// The receipt has its own endpoint, because each signature is different and a repeated claim
     /// must get the same response.
-    @Operation(summary = "Get the signed receipt of the customer's claim")
+    @Operation(
+            summary = "Get the signed receipt of the customer's claim",
+            description =
+                    """
+                    The receipt is a JWS (ES256) of `sub`, `pool`, `number`, `units`, `arrivedAt`
+                    and `admittedAt`. A customer without a coupon has none.
+                    `GET /api/coupon-campaigns/receipt-keys` has the keys that verify it.
+                    """)
+    @RolesAllowed("CUSTOMER")
+    @ProblemCodes("404 CLAIM_NOT_FOUND")
     @GetMapping("/me/receipt")
     Receipt receipt(@PathVariable UUID campaignId, Caller caller) {
         return claims.receipt(new CampaignId(campaignId), caller.id())

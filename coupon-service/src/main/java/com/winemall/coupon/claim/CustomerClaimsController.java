@@ -3,6 +3,7 @@ package com.winemall.coupon.claim;
 import static com.winemall.starter.database.jdbc.SqlTimes.instant;
 
 import io.swagger.v3.oas.annotations.Operation;
+import jakarta.annotation.security.RolesAllowed;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
@@ -23,7 +24,10 @@ class CustomerClaimsController {
     }
 
     /// Lists the customer's 20 newest claims.
-    @Operation(summary = "List a customer's coupons and places in their queues")
+    @Operation(
+            summary = "List a customer's coupons and places in their queues",
+            description = "The coupons are listed without their codes.")
+    @RolesAllowed("SUPPORT")
     @GetMapping("/api/customers/{id}/claims")
     List<CustomerClaim> list(@PathVariable UUID id) {
         return jdbc.sql(

@@ -8,9 +8,11 @@ import com.winemall.firstcome.admission.Admissions;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ClientNetwork;
 import com.winemall.starter.web.CommonProblem;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.RetryLater;
 import io.swagger.v3.oas.annotations.Operation;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Clock;
 import java.util.List;
@@ -52,7 +54,17 @@ class GiveBackController {
         this.clock = clock;
     }
 
-    @Operation(summary = "Give a coupon back")
+    @Operation(
+            summary = "Give a coupon back",
+            description =
+                    """
+                    In a code, case and hyphens do not matter. The letters I and L are read as 1,
+                    and O as 0. A coupon cannot be given back while an order uses it. The answer is
+                    429 if, within 10 minutes, one account has sent 10 wrong codes (including those
+                    in orders) or one IP address has sent 100.
+                    """)
+    @RolesAllowed("CUSTOMER")
+    @ProblemCodes({"404 COUPON_NOT_FOUND", "409 COUPON_IN_USE"})
     @DeleteMapping("/api/coupons/{code}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void giveBack(@PathVariable String code, Caller caller, HttpServletRequest request) {

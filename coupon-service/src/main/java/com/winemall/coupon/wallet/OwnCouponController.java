@@ -10,6 +10,7 @@ import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import io.swagger.v3.oas.annotations.Operation;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -31,7 +32,10 @@ class OwnCouponController {
     }
 
     /// Newest first, including used and expired ones.
-    @Operation(summary = "List the customer's coupons")
+    @Operation(
+            summary = "List the customer's coupons",
+            description = "An order takes the code of one of these coupons as its `couponCode`.")
+    @RolesAllowed("CUSTOMER")
     @GetMapping("/api/coupons")
     PageOf<OwnCoupon> own(Caller caller, @Valid Paging paging) {
         var content =

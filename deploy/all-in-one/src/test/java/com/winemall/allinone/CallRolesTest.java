@@ -1,37 +1,28 @@
 package com.winemall.allinone;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.springframework.core.annotation.AnnotatedElementUtils.findMergedAnnotation;
 
-import com.winemall.coupon.CouponApplication;
-import com.winemall.notification.NotificationApplication;
-import com.winemall.orchestrator.OrchestratorApplication;
-import com.winemall.order.OrderApplication;
-import com.winemall.product.ProductApplication;
 import com.winemall.settings.ServiceKeys;
 import com.winemall.starter.security.AccessRules;
 import com.winemall.starter.security.SecurityAutoConfiguration;
 import com.winemall.starter.web.ProblemAnswers;
-import com.winemall.test.CallRoles;
 import com.winemall.test.TestTokens;
-import com.winemall.user.UserApplication;
+import com.winemall.tokens.Role;
 import jakarta.servlet.http.HttpServletRequest;
-import java.lang.reflect.Method;
 import java.time.Clock;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.springframework.beans.BeanUtils;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
-import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
+import org.springframework.boot.webmvc.autoconfigure.WebMvcAutoConfiguration;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.core.type.filter.AnnotationTypeFilter;
 import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.security.authentication.AnonymousAuthenticationToken;
 import org.springframework.security.authentication.TestingAuthenticationToken;
@@ -41,30 +32,16 @@ import org.springframework.security.core.Authentication;
 import org.springframework.security.core.authority.AuthorityUtils;
 import org.springframework.security.web.SecurityFilterChain;
 import org.springframework.security.web.access.intercept.AuthorizationFilter;
-import org.springframework.stereotype.Controller;
-import org.springframework.test.util.ReflectionTestUtils;
-import org.springframework.util.ClassUtils;
-import org.springframework.web.bind.annotation.RequestMapping;
-import org.springframework.web.service.annotation.HttpExchange;
+import org.springframework.web.method.HandlerMethod;
+import org.springframework.web.servlet.mvc.method.RequestMappingInfo;
+import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Asks the access rules of each service about each of its calls, for each role. No service is
-/// started.
+/// Asks the security filter about each operation of all services, for each kind of caller. No
+/// service is started.
 class CallRolesTest {
 
-    private static final List<Class<?>> SERVICES =
-            List.of(
-                    CouponApplication.class,
-                    NotificationApplication.class,
-                    OrchestratorApplication.class,
-                    OrderApplication.class,
-                    ProductApplication.class,
-                    UserApplication.class);
-    private static final List<String> ROLES =
-            List.of("CUSTOMER", "CELLAR", "SUPPORT", "ACCOUNTING", "ADMIN");
-
-    /// Calls that are for other roles with this query.
-    private static final List<String> WITH_QUERY = List.of("GET /api/orders?scope=all");
+    private static final List<String> ROLES = Stream.of(Role.values()).map(Role::name).toList();
 
     /// Stands for an API key with all the roles that a key can have.
     private static final String KEY = "key";
@@ -87,129 +64,126 @@ class CallRolesTest {
                     "GET /api/stores",
                     "GET /api/users/{id}");
 
-    @Test
-    void every_call_is_for_the_roles_that_are_listed() {
-        var calls =
-                SERVICES.stream()
-                        .flatMap(service -> calls(service).stream())
-                        .sorted(
-                                Comparator.<String, String>comparing(
-                                                line -> line.substring(line.indexOf(' ')))
-                                        .thenComparing(Comparator.naturalOrder()))
-                        .toList();
+    /// The declared roles of calls such as `GET /api/events/{id}` and `GET /api/orders?scope=all`.
+    private static final Map<String, Set<String>> DECLARED = new TreeMap<>();
 
-        assertThat(String.join("\n", calls)).isEqualTo(String.join("\n", CallRoles.lines()));
-    }
+    private static AuthorizationManager<HttpServletRequest> access;
 
-    private static List<String> calls(Class<?> service) {
-        List<String> lines = new ArrayList<>();
-        AccessRules rules =
-                ReflectionTestUtils.invokeMethod(
-                        BeanUtils.instantiateClass(service), "accessRules");
+    @BeforeAll
+    static void buildTheRules() {
         new WebApplicationContextRunner()
-                .withConfiguration(AutoConfigurations.of(SecurityAutoConfiguration.class))
+                .withConfiguration(
+                        AutoConfigurations.of(
+                                WebMvcAutoConfiguration.class, SecurityAutoConfiguration.class))
                 .withUserConfiguration(WebSecurity.class)
+                .withInitializer(AllControllers::addTo)
                 .withPropertyValues("winemall.tokens.keys=http://127.0.0.1:1/keys")
                 .withPropertyValues(ServiceKeys.PROPERTY + "=" + TestTokens.SERVICE_KEY)
                 .withBean(Clock.class, Clock::systemUTC)
                 .withBean(ProblemAnswers.class, () -> new ProblemAnswers(JsonMapper.shared()))
-                .withBean(AccessRules.class, () -> Objects.requireNonNull(rules))
                 .run(context -> {
-                    var chain = context.getBean(SecurityFilterChain.class);
-                    var access =
-                            chain.getFilters().stream()
+                    access =
+                            context.getBean(SecurityFilterChain.class).getFilters().stream()
                                     .filter(AuthorizationFilter.class::isInstance)
                                     .map(AuthorizationFilter.class::cast)
                                     .findAny()
                                     .orElseThrow()
                                     .getAuthorizationManager();
-                    targets(service)
-                            .forEach(target -> {
-                                var roles = rolesFor(target, access);
-                                // Spring answers HEAD wherever there is a GET.
-                                var head = target.replaceFirst("^GET", "HEAD");
-                                assertThat(rolesFor(head, access)).as(head).isEqualTo(roles);
-                                if (roles.contains("CUSTOMER")) {
-                                    assertThat(isAllowed(target, KEY, access))
-                                            .as("%s with an API key", target)
-                                            .isEqualTo(SHARED_WITH_KEYS.contains(target));
-                                }
-                                if (!roles.equals(CallRoles.ANYONE)
-                                        && isAllowed(target, READING_KEY, access)) {
-                                    assertThat(target)
-                                            .as("a call of a key that only reads")
-                                            .matches("GET .*|POST .*lookups")
-                                            .doesNotContain("notifications");
-                                }
-                                lines.add(target + ": " + roles);
-                            });
+                    context.getBean(RequestMappingHandlerMapping.class)
+                            .getHandlerMethods()
+                            .forEach(CallRolesTest::record);
                 });
-        return lines;
     }
 
-    /// Such as `GET /api/events/{id}`.
-    private static Stream<String> targets(Class<?> service) {
-        var controllers = new ClassPathScanningCandidateComponentProvider(false);
-        controllers.addIncludeFilter(new AnnotationTypeFilter(Controller.class));
-        var own =
-                controllers.findCandidateComponents(service.getPackageName()).stream()
-                        .map(it -> ClassUtils.resolveClassName(it.getBeanClassName(), null))
-                        .flatMap(type -> Arrays.stream(type.getDeclaredMethods()))
-                        .flatMap(CallRolesTest::targets)
-                        .distinct()
-                        .toList();
-        return Stream.concat(
-                own.stream(),
-                WITH_QUERY.stream().filter(it -> own.contains(it.substring(0, it.indexOf('?')))));
+    private static void record(RequestMappingInfo mapping, HandlerMethod handler) {
+        var query =
+                mapping.getParamsCondition().getExpressions().stream()
+                        .map(it -> "?" + it)
+                        .collect(joining());
+        for (var method : mapping.getMethodsCondition().getMethods()) {
+            for (var path : mapping.getPatternValues()) {
+                DECLARED.put(method + " " + path + query, AccessRules.rolesOf(handler));
+            }
+        }
     }
 
-    private static Stream<String> targets(Method method) {
-        var shared = findMergedAnnotation(method, HttpExchange.class);
-        if (shared != null) {
-            return Stream.of(shared.method() + " " + shared.url());
-        }
-        var own = findMergedAnnotation(method, RequestMapping.class);
-        if (own == null) {
-            return Stream.of();
-        }
-        var type = findMergedAnnotation(method.getDeclaringClass(), RequestMapping.class);
-        return Arrays.stream(own.method())
-                .flatMap(verb ->
-                        paths(type)
-                                .flatMap(path -> paths(own).map(rest -> verb + " " + path + rest)));
+    @Test
+    void every_operation_states_who_may_call_it() {
+        var alone = Set.of(AccessRules.ANYONE, AccessRules.ANY_TOKEN, AccessRules.SERVICE);
+
+        assertThat(DECLARED)
+                .containsKeys("POST /api/orders", "GET /api/orders?scope=all", "GET /audit/checks")
+                .allSatisfy((call, roles) ->
+                        assertThat(roles)
+                                .as("@RolesAllowed or @PermitAll of %s", call)
+                                .isNotEmpty()
+                                .allMatch(role ->
+                                        ROLES.contains(role)
+                                                || role.equals("AUDITOR")
+                                                || (roles.size() == 1 && alone.contains(role))));
     }
 
-    private static Stream<String> paths(@Nullable RequestMapping mapping) {
-        return mapping == null || mapping.path().length == 0
-                ? Stream.of("")
-                : Arrays.stream(mapping.path());
+    /// This would fail if the rule of one operation hid that of another.
+    @Test
+    void every_call_is_for_the_roles_that_its_operation_states() {
+        DECLARED.forEach((call, roles) -> {
+            boolean isPublic = roles.contains(AccessRules.ANYONE);
+            boolean isForMembers =
+                    isPublic || roles.contains(AccessRules.ANY_TOKEN) || roles.contains("CUSTOMER");
+            boolean isForServices = roles.contains(AccessRules.SERVICE);
+            // Spring answers HEAD wherever there is a GET.
+            for (var target : List.of(call, call.replaceFirst("^GET", "HEAD"))) {
+                assertThat(isAllowed(target, null)).as(target).isEqualTo(isPublic);
+                assertThat(isAllowed(target, AccessRules.SERVICE))
+                        .as("%s for a service", target)
+                        .isEqualTo(isPublic || isForServices);
+                for (var role : ROLES) {
+                    assertThat(isAllowed(target, role))
+                            .as("%s for %s", target, role)
+                            .isEqualTo(
+                                    isForMembers
+                                            || roles.contains(role)
+                                            || (role.equals("ADMIN") && !isForServices));
+                }
+            }
+        });
     }
 
-    private static String rolesFor(String target, AuthorizationManager<HttpServletRequest> access) {
-        if (isAllowed(target, null, access)) {
-            return CallRoles.ANYONE;
-        }
-        if (isAllowed(target, CallRoles.SERVICES, access)) {
-            return CallRoles.SERVICES;
-        }
-        var roles = new ArrayList<>(ROLES);
-        roles.removeIf(role -> !isAllowed(target, role, access));
-        // ACCOUNTING is listed only where it gives more than the rights of a customer.
-        if (roles.contains("CUSTOMER")) {
-            roles.remove("ACCOUNTING");
-        }
-        return String.join(", ", roles);
+    @Test
+    void customers_reach_only_public_keys_and_a_login_outside_the_api() {
+        assertThat(DECLARED.keySet())
+                .filteredOn(call -> !call.contains(" /api/") && isAllowed(call, "CUSTOMER"))
+                .containsExactly("GET /.well-known/jwks.json", "POST /auditor/token");
     }
 
-    private static boolean isAllowed(
-            String target, @Nullable String role, AuthorizationManager<HttpServletRequest> access) {
+    @Test
+    void an_api_key_makes_only_those_calls_of_customers_in_which_it_acts_as_staff() {
+        assertThat(callsWithAToken())
+                .filteredOn(call -> isAllowed(call, "CUSTOMER") && isAllowed(call, KEY))
+                .containsExactlyInAnyOrderElementsOf(SHARED_WITH_KEYS);
+    }
+
+    @Test
+    void a_key_of_accounting_changes_nothing_and_reads_no_mails() {
+        assertThat(callsWithAToken())
+                .filteredOn(call -> isAllowed(call, READING_KEY))
+                .isNotEmpty()
+                .allMatch(call -> call.matches("GET .*|POST .*lookups"))
+                .noneMatch(call -> call.contains("notifications"));
+    }
+
+    private static Stream<String> callsWithAToken() {
+        return DECLARED.keySet().stream().filter(call -> !isAllowed(call, null));
+    }
+
+    private static boolean isAllowed(String target, @Nullable String role) {
         var parts = target.replaceAll("\\{[^}]+}", "1").split("[ ?=]", -1);
         var request = new MockHttpServletRequest(parts[0], parts[1]);
         request.setServletPath(parts[1]);
         if (parts.length > 2) {
             request.setParameter(parts[2], parts[3]);
         }
-        boolean isService = CallRoles.SERVICES.equals(role);
+        boolean isService = AccessRules.SERVICE.equals(role);
         if (isService) {
             request.addHeader(ServiceKeys.HEADER, TestTokens.SERVICE_KEY);
         }

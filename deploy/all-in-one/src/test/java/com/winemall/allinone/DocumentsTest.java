@@ -1,19 +1,16 @@
 package com.winemall.allinone;
 
-import static java.util.stream.Collectors.toMap;
+import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.winemall.test.CallRoles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -28,7 +25,6 @@ class DocumentsTest {
     private static final Pattern NOT_SOURCES =
             Pattern.compile("target|node_modules|backups|\\.(?!ci$|github$).*");
     private static final List<Path> SOURCES = sourcesIn(PROJECT).toList();
-    private static final String CALL = "`((?:GET|POST|PUT|PATCH|DELETE) /[^`? ]*";
 
     @Test
     void each_relative_link_leads_to_a_file_and_to_a_heading_in_it() {
@@ -67,7 +63,7 @@ class DocumentsTest {
     }
 
     @Test
-    void the_calls_of_the_http_api_are_in_its_generated_description() {
+    void the_calls_that_the_guide_and_the_descriptions_name_are_operations() {
         var described = new ArrayList<String>();
         for (var path : openApi().get("paths").entrySet()) {
             for (var method : path.getValue().keySet()) {
@@ -75,50 +71,43 @@ class DocumentsTest {
             }
         }
 
-        var documented =
-                rowsOfCalls()
-                        .filter(cells -> !cells.getFirst().contains("(WebSocket)"))
-                        .flatMap(cells -> find(CALL + ")", cells.getFirst()).stream())
-                        .map(DocumentsTest::withoutNames);
+        var named = find("`((?:GET|POST|PUT|PATCH|DELETE) /api/[^`? ]*)", guideAndDescriptions());
 
-        assertThat(documented).isNotEmpty().isSubsetOf(described);
+        assertThat(named.stream().map(DocumentsTest::withoutNames))
+                .isNotEmpty()
+                .isSubsetOf(described);
     }
 
     @Test
     void the_answers_of_the_http_api_are_schemas_of_its_generated_description() {
-        var answers =
-                find(
-                        "(?:20\\d|a page of) `\\[?([A-Z][a-z]\\w*)]?`",
-                        read(PROJECT.resolve("docs/http-api.md")));
+        var answers = find("`([A-Z][a-z]+[A-Z]\\w*)`", read(PROJECT.resolve("docs/http-api.md")));
 
         assertThat(answers)
                 .isNotEmpty()
                 .isSubsetOf(openApi().get("components").get("schemas").keySet());
     }
 
-    /// Covers the rows whose column "Who" has only roles, and no words such as "owner".
+    /// The integration tests check that each operation declares the codes that it answers with.
+    /// This finds misspelt codes, wrong statuses, and codes that no operation declares.
     @Test
-    void the_roles_of_the_http_api_are_those_that_the_services_demand() {
-        Map<String, String> demanded =
-                CallRoles.lines().stream()
-                        .map(line -> line.split(": ", 2))
-                        .collect(toMap(line -> withoutNames(line[0]), line -> line[1]));
-        var rows =
-                rowsOfCalls()
-                        .filter(cells -> cells.size() == 3 && cells.get(1).matches("[A-Z, ]+"))
-                        .toList();
+    void the_problem_codes_of_the_api_are_those_of_the_services() {
+        var definition = Pattern.compile("new Problem\\(\\s*\"(\\w+)\",\\s*(\\d+)");
+        var defined =
+                sources("java").stream()
+                        .filter(file -> file.toString().contains("/src/main/"))
+                        .flatMap(file -> definition.matcher(read(file)).results())
+                        .map(it -> it.group(2) + " " + it.group(1))
+                        .collect(toSet());
+        var document = read(PROJECT.resolve("docs/openapi.yaml"));
 
-        assertThat(rows).isNotEmpty();
-        for (var cells : rows) {
-            var roles = new TreeSet<>(Arrays.asList(cells.get(1).split(", ")));
-            roles.add("ADMIN");
-            // A query with a value, such as `?scope=all`, can have other roles than its path.
-            for (var call : find(CALL + "(?:\\?\\w+=\\w+)?)", cells.getFirst())) {
-                assertThat(demanded.getOrDefault(withoutNames(call), "").split(", "))
-                        .as(call)
-                        .containsExactlyInAnyOrderElementsOf(roles);
-            }
-        }
+        var declared = find("(?m)^ +- (\\d{3} [A-Z_]+)$", document);
+
+        assertThat(declared).isNotEmpty().isSubsetOf(defined);
+        assertThat(defined)
+                .allSatisfy(problem ->
+                        assertThat(document.contains("`" + problem.substring(4) + "`"))
+                                .as("whether an operation declares %s", problem)
+                                .isTrue());
     }
 
     @Test
@@ -164,13 +153,8 @@ class DocumentsTest {
                 .toList();
     }
 
-    /// Returns the cells of each row of `http-api.md` that begins with a call.
-    private static Stream<List<String>> rowsOfCalls() {
-        return find(
-                        "(?m)^\\| (`(?:GET|POST|PUT|PATCH|DELETE).*) \\|$",
-                        read(PROJECT.resolve("docs/http-api.md")))
-                .stream()
-                .map(row -> List.of(row.split(" \\| ")));
+    private static String guideAndDescriptions() {
+        return read(PROJECT.resolve("docs/http-api.md")) + openApi().get("paths");
     }
 
     private static Map<String, Map<String, Map<String, Object>>> openApi() {

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.winemall.gateway.access.PublicPaths;
 import com.winemall.notification.webhook.WebhookDescriptions;
 import com.winemall.product.catalogue.ProductSchemas;
 import com.winemall.starter.openapi.OpenApiAutoConfiguration;
-import com.winemall.test.CallRoles;
 import com.winemall.user.member.ConstraintSchemas;
 import io.swagger.v3.core.converter.AnnotatedType;
 import io.swagger.v3.core.converter.ModelConverter;
@@ -23,10 +23,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
@@ -39,20 +41,19 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.env.YamlPropertySourceLoader;
 import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
 import org.springframework.boot.webmvc.autoconfigure.WebMvcAutoConfiguration;
-import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
 import org.springframework.core.io.ClassPathResource;
-import org.springframework.core.type.filter.AnnotationTypeFilter;
-import org.springframework.objenesis.ObjenesisStd;
-import org.springframework.stereotype.Controller;
+import org.springframework.http.HttpMethod;
+import org.springframework.http.server.PathContainer;
 import org.springframework.test.web.servlet.setup.MockMvcBuilders;
-import org.springframework.util.ClassUtils;
+import org.springframework.util.AntPathMatcher;
 
 /// Has springdoc describe the controllers of all services in one document, as each service does for
 /// its own. No service is started.
 class OpenApiTest {
 
     private static final Path DOCUMENT = Path.of("../../docs/openapi.yaml");
+    private static final Path ROLES_OF_THE_CONSOLE =
+            Path.of("../../pages/src/main/web/console/roles.json");
     private static final String HOW_TO_WRITE =
             "mvn test -pl deploy/all-in-one -am -Dtest=OpenApiTest -Dwinemall.openapi.write=true";
 
@@ -77,7 +78,7 @@ class OpenApiTest {
                 .withInitializer(
                         context -> context.getEnvironment().getPropertySources().addLast(defaults))
                 .withPropertyValues("springdoc.writer-with-order-by-keys=true")
-                .withInitializer(OpenApiTest::addControllers)
+                .withInitializer(AllControllers::addTo)
                 .withBean(ProductSchemas.class)
                 .withBean(WebhookDescriptions.class)
                 .withBean(NameRecorder.class)
@@ -92,25 +93,32 @@ class OpenApiTest {
                                         .getContentAsString(UTF_8));
     }
 
-    /// Without their dependencies: only their signatures are read.
-    private static void addControllers(ConfigurableApplicationContext context) {
-        var scanner = new ClassPathScanningCandidateComponentProvider(false);
-        scanner.addIncludeFilter(new AnnotationTypeFilter(Controller.class));
-        for (var found : scanner.findCandidateComponents("com.winemall")) {
-            var type = ClassUtils.resolveClassName(found.getBeanClassName(), null);
-            context.getBeanFactory()
-                    .registerSingleton(type.getName(), new ObjenesisStd().newInstance(type));
-        }
-    }
-
     @Test
     void the_document_is_up_to_date() throws IOException {
-        var expected = "# Generated from the controllers: " + HOW_TO_WRITE + "\n" + yaml;
+        assertGenerated(
+                DOCUMENT, "# Generated from the controllers: " + HOW_TO_WRITE + "\n" + yaml);
+    }
+
+    /// The console shows a page or a button only to staff who may make its call.
+    @Test
+    void the_roles_of_the_console_are_up_to_date() throws IOException {
+        var lines = new StringJoiner(",\n", "{\n", "\n}\n");
+        calls().forEach((call, operation) -> {
+            var roles = operation.path("x-roles").toString();
+            if (operation.has("x-roles") && !roles.contains("CUSTOMER")) {
+                lines.add("  \"" + call + "\": " + roles.replace(",", ", "));
+            }
+        });
+
+        assertGenerated(ROLES_OF_THE_CONSOLE, lines.toString());
+    }
+
+    private static void assertGenerated(Path file, String expected) throws IOException {
         if (Boolean.getBoolean("winemall.openapi.write")) {
-            Files.writeString(DOCUMENT, expected, UTF_8);
+            Files.writeString(file, expected, UTF_8);
         }
 
-        assertThat(DOCUMENT)
+        assertThat(file)
                 .as("outdated; create it again: %s", HOW_TO_WRITE)
                 .content(UTF_8)
                 .isEqualTo(expected);
@@ -184,42 +192,78 @@ class OpenApiTest {
                 .isEmpty();
     }
 
-    /// The gateway answers `/api/shop` itself, to all visitors.
     @Test
-    void exactly_the_calls_that_need_no_token_are_marked_as_public() throws IOException {
-        List<String> marked = new ArrayList<>();
+    void every_operation_has_a_description_before_its_roles() throws IOException {
+        assertThat(operations())
+                .filteredOn(operation ->
+                        operation.get("description").asText().strip().startsWith("**Roles"))
+                .extracting(operation -> operation.get("operationId"))
+                .as("give them an @Operation(description = …)")
+                .isEmpty();
+    }
+
+    @Test
+    void every_tag_belongs_to_one_task() throws IOException {
+        var document = Yaml31.mapper().readTree(yaml);
+        var used =
+                Stream.of("paths", "webhooks")
+                        .flatMap(section -> document.get(section).valueStream())
+                        .flatMap(JsonNode::valueStream)
+                        .map(operation -> operation.at("/tags/0"))
+                        .distinct()
+                        .toList();
+
+        assertThat(
+                        document.get("x-tagGroups")
+                                .valueStream()
+                                .flatMap(task -> task.get("tags").valueStream()))
+                .as("the tags in openapi-tasks.yaml")
+                .containsExactlyInAnyOrderElementsOf(used);
+    }
+
+    @Test
+    void the_main_calls_have_examples() throws IOException {
+        var calls = calls();
+
+        assertThat(List.of("POST /api/auth/login", "POST /api/orders", "POST /api/products"))
+                .allMatch(call -> calls.get(call).path("requestBody").findValue("example") != null);
+    }
+
+    /// The gateway answers `/api/shop` itself, to all visitors. It also lets a few calls pass that
+    /// look like a public one, such as `/api/products/shortages`, and their service refuses them.
+    @Test
+    void the_gateway_lets_visitors_through_to_the_public_operations() throws IOException {
+        var calls = calls();
+        calls.keySet().removeIf(call -> call.matches("GET /api/shop(/.*)?"));
+        var open = calls.keySet().stream().filter(call -> calls.get(call).has("security")).toList();
+
+        assertThat(open).contains("GET /api/products").doesNotContain("POST /api/orders");
+        for (var call : calls.keySet()) {
+            var parts = call.split(" ", 2);
+            assertThat(
+                            PublicPaths.include(
+                                    HttpMethod.valueOf(parts[0]),
+                                    PathContainer.parsePath(parts[1])))
+                    .as("whether PublicPaths includes %s", call)
+                    .isEqualTo(open.stream().anyMatch(it -> new AntPathMatcher().match(it, call)));
+        }
+    }
+
+    /// Returns the operations by names such as `GET /api/orders/{id}`, in the document's order.
+    private static Map<String, JsonNode> calls() throws IOException {
+        Map<String, JsonNode> calls = new LinkedHashMap<>();
         Yaml31.mapper()
                 .readTree(yaml)
                 .get("paths")
                 .forEachEntry((path, methods) ->
-                        methods.forEachEntry((method, operation) -> {
-                            if (operation.has("security") && !path.startsWith("/api/shop")) {
-                                marked.add(
-                                        method.toUpperCase(Locale.ROOT)
-                                                + " "
-                                                + path
-                                                + ": "
-                                                + CallRoles.ANYONE);
-                            }
-                        }));
-
-        assertThat(marked)
-                .as("a public call has an empty @SecurityRequirements")
-                .containsExactlyInAnyOrderElementsOf(
-                        CallRoles.lines().stream()
-                                .filter(line ->
-                                        line.matches(
-                                                "\\w+ /(api|\\.well-known)/.*: "
-                                                        + CallRoles.ANYONE))
-                                .toList());
+                        methods.forEachEntry((method, operation) ->
+                                calls.put(
+                                        method.toUpperCase(Locale.ROOT) + " " + path, operation)));
+        return calls;
     }
 
     private static Stream<JsonNode> operations() throws IOException {
-        return Yaml31.mapper()
-                .readTree(yaml)
-                .get("paths")
-                .valueStream()
-                .flatMap(JsonNode::valueStream);
+        return calls().values().stream();
     }
 
     private static final class NameRecorder implements ModelConverter {

@@ -1,9 +1,7 @@
 package com.winemall.gateway.pages;
 
-import com.winemall.gateway.routing.UpstreamService;
 import java.net.URI;
 import java.time.Duration;
-import java.util.stream.Stream;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.io.ClassPathResource;
@@ -16,7 +14,8 @@ import org.springframework.web.reactive.function.server.RouterFunctions;
 import org.springframework.web.reactive.function.server.ServerResponse;
 import org.webjars.WebJarVersionLocator;
 
-/// Swagger UI with the services' OpenAPI documents. It loads nothing from other hosts.
+/// Swagger UI with `docs/openapi.yaml`, which the build copies into the gateway. It loads nothing
+/// from other hosts.
 @Configuration(proxyBeanMethods = false)
 class ApiDocs {
 
@@ -29,7 +28,6 @@ class ApiDocs {
 
     @Bean
     RouterFunction<ServerResponse> docs() {
-        var documents = Stream.of(UpstreamService.values()).map(Document::of).toList();
         var version = new WebJarVersionLocator().version("swagger-ui");
         var swaggerUi = "META-INF/resources/webjars/swagger-ui/" + version + "/";
         return RouterFunctions.route()
@@ -42,7 +40,13 @@ class ApiDocs {
                                         .header("Content-Security-Policy", CONTENT_SECURITY_POLICY)
                                         .cacheControl(CacheControl.noCache())
                                         .bodyValue(new ClassPathResource("docs/index.html")))
-                .GET(PAGE + "services.json", _ -> ServerResponse.ok().bodyValue(documents))
+                .GET(
+                        PAGE + "openapi.yaml",
+                        _ ->
+                                ServerResponse.ok()
+                                        .contentType(MediaType.APPLICATION_YAML)
+                                        .cacheControl(CacheControl.noCache())
+                                        .bodyValue(new ClassPathResource("docs/openapi.yaml")))
                 .resources(FILES, new ClassPathResource("docs/"), ApiDocs::cache)
                 .resources(FILES, new ClassPathResource(swaggerUi), ApiDocs::cache)
                 .build();
@@ -50,13 +54,5 @@ class ApiDocs {
 
     private static void cache(Resource file, HttpHeaders headers) {
         headers.setCacheControl(CacheControl.maxAge(Duration.ofHours(1)));
-    }
-
-    /// An entry of Swagger UI's `urls`.
-    record Document(String name, String url) {
-
-        static Document of(UpstreamService service) {
-            return new Document(service.label(), PAGE + "api/" + service.label());
-        }
     }
 }

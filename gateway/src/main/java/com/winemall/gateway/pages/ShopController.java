@@ -6,7 +6,7 @@ import com.winemall.settings.LegalText;
 import com.winemall.settings.Look;
 import com.winemall.settings.Trial;
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.security.SecurityRequirements;
+import jakarta.annotation.security.PermitAll;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,8 +56,17 @@ class ShopController {
                                 inForce(shop.texts().privacy(), privacy)));
     }
 
-    @Operation(summary = "Get the seller and the terms under which the shop sells")
-    @SecurityRequirements
+    @Operation(
+            summary = "Get the seller and the terms under which the shop sells",
+            description =
+                    """
+                    The answer has the seller, the currency with the decimals of all amounts,
+                    whether the shop is in trial mode, the versions of the terms and the privacy
+                    policy, the shop's name and look, and whether it has opened. A shop that has not
+                    opened may lack the seller's particulars. `languages` lists those that the
+                    merchant offers to customers, the main one first.
+                    """)
+    @PermitAll
     @GetMapping("/api/shop")
     ShopView seller() {
         return view.get();
@@ -69,22 +78,36 @@ class ShopController {
         return view;
     }
 
-    @Operation(summary = "Get the terms of sale")
-    @SecurityRequirements
+    @Operation(
+            summary = "Get the terms of sale",
+            description =
+                    """
+                    Without `version`, the answer has the version that is in force. `versions` lists
+                    all, and any other gets 404 `NOT_FOUND`.
+                    """)
+    @PermitAll
     @GetMapping("/api/shop/terms")
     Mono<LegalTextView> terms(@RequestParam(required = false) @Nullable String version) {
         return viewOf("TERMS", settings.get().texts().terms(), terms, version);
     }
 
-    @Operation(summary = "Get the privacy policy")
-    @SecurityRequirements
+    @Operation(
+            summary = "Get the privacy policy",
+            description =
+                    """
+                    Without `version`, the answer has the version that is in force. `versions` lists
+                    all, and any other gets 404 `NOT_FOUND`.
+                    """)
+    @PermitAll
     @GetMapping("/api/shop/privacy")
     Mono<LegalTextView> privacy(@RequestParam(required = false) @Nullable String version) {
         return viewOf("PRIVACY", settings.get().texts().privacy(), privacy, version);
     }
 
-    @Operation(summary = "Get the shop's logo or the picture of its first page")
-    @SecurityRequirements
+    @Operation(
+            summary = "Get the shop's logo or the picture of its first page",
+            description = "The answer can be cached forever. An unknown name gets 404 `NOT_FOUND`.")
+    @PermitAll
     @GetMapping(
             path = Look.PICTURES + "{name}",
             produces = {MediaType.IMAGE_JPEG_VALUE, MediaType.IMAGE_PNG_VALUE})

@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.toSet;
 import com.winemall.starter.database.jdbc.SqlArrays;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
+import jakarta.annotation.security.RolesAllowed;
 import java.sql.Array;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -56,6 +57,7 @@ class AuditController implements AuditApi {
         this.facts = facts.stream().collect(toMap(AuditFacts::name, each -> each));
     }
 
+    @RolesAllowed({"ADMIN", "AUDITOR"})
     @Override
     public List<Check> checks(@Nullable Instant since, @Nullable IdList suspects) {
         Set<UUID> ids = new HashSet<>(idsIn(suspects));
@@ -69,6 +71,7 @@ class AuditController implements AuditApi {
                 .toList();
     }
 
+    @RolesAllowed({"ADMIN", "AUDITOR"})
     @Override
     public Set<UUID> changes(Instant since) {
         return changes.stream().flatMap(each -> changed(each, since).stream()).collect(toSet());
@@ -87,6 +90,7 @@ class AuditController implements AuditApi {
                         .set());
     }
 
+    @RolesAllowed({"ADMIN", "AUDITOR"})
     @Override
     public List<Map<String, @Nullable Object>> facts(
             String name, @Nullable IdList ids, UUID after, int limit) {

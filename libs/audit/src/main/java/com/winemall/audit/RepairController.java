@@ -3,6 +3,7 @@ package com.winemall.audit;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
+import jakarta.annotation.security.RolesAllowed;
 import java.util.List;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.http.HttpStatus;
@@ -20,12 +21,14 @@ class RepairController implements RepairApi {
         this.repairs = repairs;
     }
 
+    @RolesAllowed("ADMIN")
     @Override
     public List<Repairs.Preview> preview(NamedFinding finding) {
 
         return repairs.preview(request(finding));
     }
 
+    @RolesAllowed("ADMIN")
     @Override
     @ResponseStatus(HttpStatus.NO_CONTENT)
     public void run(String name, String version, NamedFinding finding) {
@@ -35,6 +38,7 @@ class RepairController implements RepairApi {
         }
     }
 
+    @RolesAllowed("ADMIN")
     @Override
     @ResponseStatus(HttpStatus.NO_CONTENT)
     public void resync(String name, Resync.Gap gap) {

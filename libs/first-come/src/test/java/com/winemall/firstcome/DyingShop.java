@@ -9,7 +9,6 @@ import com.winemall.firstcome.pool.FirstComeLimits;
 import com.winemall.firstcome.pool.PoolOwner;
 import com.winemall.firstcome.pool.QueuePosition;
 import com.winemall.starter.database.commit.AfterCommit;
-import com.winemall.starter.security.AccessRules;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -83,11 +82,6 @@ class DyingShop {
     @Bean
     PoolOwner owner(JdbcClient jdbc, Environment environment) {
         return new DyingOwner(new TestShop.Owner(jdbc), when(environment));
-    }
-
-    @Bean
-    AccessRules rules() {
-        return requests -> requests.requestMatchers("/open/**").permitAll();
     }
 
     private static When when(Environment environment) {

@@ -5,7 +5,6 @@ import com.winemall.firstcome.pool.FirstComeLimits;
 import com.winemall.firstcome.pool.PoolOwner;
 import com.winemall.firstcome.pool.QueuePosition;
 import com.winemall.starter.database.jdbc.SqlArrays;
-import com.winemall.starter.security.AccessRules;
 import com.winemall.test.RunningClock;
 import java.time.Duration;
 import java.time.Instant;
@@ -48,11 +47,6 @@ class TestShop {
     @Bean
     Owner owner(JdbcClient jdbc) {
         return new Owner(jdbc);
-    }
-
-    @Bean
-    AccessRules rules() {
-        return requests -> requests.requestMatchers("/open/**").permitAll();
     }
 
     static final class Owner implements PoolOwner {

@@ -13,15 +13,18 @@ import com.winemall.starter.messaging.Outgoing;
 import com.winemall.starter.messaging.PollListener;
 import com.winemall.starter.messaging.Received;
 import com.winemall.starter.messaging.outbox.Outbox;
-import com.winemall.starter.security.AccessRules;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
+import com.winemall.starter.web.Problem;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.idempotency.Idempotency;
 import com.winemall.test.RunningClock;
 import com.winemall.tokens.Role;
+import jakarta.annotation.security.PermitAll;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
@@ -66,19 +69,6 @@ class TestService {
     @Bean
     Notes notes(JdbcClient jdbc, TopicNames names) {
         return new Notes(jdbc, names);
-    }
-
-    @Bean
-    AccessRules rules() {
-        return requests ->
-                requests.requestMatchers("/open/**")
-                        .permitAll()
-                        .requestMatchers("/admin/**")
-                        .hasRole("ADMIN")
-                        .requestMatchers("/cellar/**")
-                        .hasRole("CELLAR")
-                        .requestMatchers("/effects/**", "/other-effects", "/nowhere")
-                        .authenticated();
     }
 
     /// A test that starts another instance of this service gives it its own topics.
@@ -182,6 +172,7 @@ class TestService {
             this.names = names;
         }
 
+        @RolesAllowed("**")
         @RequestMapping(
                 path = {"/effects", "/other-effects"},
                 method = {RequestMethod.POST, RequestMethod.PUT})
@@ -213,6 +204,7 @@ class TestService {
         }
 
         /// Sends a message through the outbox.
+        @PermitAll
         @PostMapping("/open/announcements")
         void announce(@RequestBody RedeemCoupon message) {
             transaction.executeWithoutResult(_ ->
@@ -220,6 +212,7 @@ class TestService {
                             Outgoing.to(names.commands(), message.commandId().value(), message)));
         }
 
+        @PermitAll
         @GetMapping("/open/effects/{id}")
         Map<String, Object> one(@PathVariable UUID id) {
             return jdbc.sql("select * from effect where order_id = :id")
@@ -228,16 +221,19 @@ class TestService {
                     .singleRow();
         }
 
+        @PermitAll
         @GetMapping("/open/effects")
         PageOf<String> page(@Valid Paging paging) {
             return PageOf.of(List.of(), paging, 0);
         }
 
+        @RolesAllowed("ADMIN")
         @GetMapping("/admin/secrets")
         String secret() {
             return "secret";
         }
 
+        @RolesAllowed("CELLAR")
         @GetMapping("/cellar/key")
         String cellarKey(Caller caller) {
             return "CELLAR %s, SUPPORT %s, staff %s"
@@ -245,6 +241,7 @@ class TestService {
         }
 
         /// A replica refuses a write in the same way as this transaction.
+        @PermitAll
         @GetMapping("/open/replica")
         void writeToReplica() {
             transaction.executeWithoutResult(_ -> {
@@ -254,11 +251,24 @@ class TestService {
         }
 
         /// The answer is larger than the buffers of a connection.
+        @PermitAll
         @GetMapping("/open/long-answer")
         List<String> longAnswer() {
             return Collections.nCopies(10_000_000, "bottle");
         }
 
+        /// This method states no roles.
+        @GetMapping("/api/forgotten")
+        void forgotten() {}
+
+        @PermitAll
+        @ProblemCodes("404 NOT_FOUND")
+        @GetMapping("/api/problems/{status}/{code}")
+        void refuse(@PathVariable int status, @PathVariable String code) {
+            throw new ProblemException(new Problem(code, status, "Refused"), "As requested");
+        }
+
+        @PermitAll
         @GetMapping("/open/bug")
         String bug() {
             throw new IllegalStateException("select * from passwords");

@@ -13,6 +13,7 @@ import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.idempotency.Idempotency;
 import com.winemall.starter.web.idempotency.TakesIdempotencyKey;
@@ -21,6 +22,7 @@ import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Email;
@@ -82,7 +84,10 @@ class DraftController {
         this.url = url;
     }
 
-    @Operation(summary = "List the announcements")
+    @Operation(
+            summary = "List the announcements",
+            description = "The newest announcement comes first.")
+    @RolesAllowed("ADMIN")
     @GetMapping
     PageOf<AnnouncementView> list(@Valid Paging paging) {
         var page = PageRequest.of(paging.page(), paging.size());
@@ -93,13 +98,36 @@ class DraftController {
         return PageOf.of(newest, paging, announcements::count).map(Announcement::view);
     }
 
-    @Operation(summary = "Get an announcement")
+    @Operation(
+            summary = "Get an announcement",
+            description =
+                    """
+                    The answer has the fields of the draft, its `status`, and the numbers of its
+                    mails that are `sent` and `waiting`.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes("404 NOT_FOUND")
     @GetMapping("/{id}")
     AnnouncementView one(@PathVariable UUID id) {
         return found(id).view();
     }
 
-    @Operation(summary = "Write the draft of an announcement")
+    @Operation(
+            summary = "Write the draft of an announcement",
+            description =
+                    """
+                    A draft needs either `eventId` or up to 6 `productIds`. The subject has up to
+                    100 characters and the message up to 2,000, each in at least one language.
+                    Without `groupId` it is for all customers. It goes only to those who consent to
+                    advertising when their mail is sent.
+
+                    Here and in the other calls about announcements, `NOTHING_TO_ANNOUNCE` means
+                    that the sale is unknown, over or sold out, or that none of the wines can be
+                    ordered from the shelf. The answer is 503 if the service of the sale or the
+                    wines is down.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes("409 NOTHING_TO_ANNOUNCE")
     @PostMapping
     @TakesIdempotencyKey
     @ApiResponse(
@@ -122,7 +150,12 @@ class DraftController {
                 });
     }
 
-    @Operation(summary = "Replace the draft of an announcement")
+    @Operation(
+            summary = "Replace the draft of an announcement",
+            description =
+                    "The body is that of `POST /api/announcements`. Only a draft can be replaced.")
+    @RolesAllowed("ADMIN")
+    @ProblemCodes({"404 NOT_FOUND", "409 ANNOUNCEMENT_NOT_DRAFT", "409 NOTHING_TO_ANNOUNCE"})
     @PutMapping("/{id}")
     AnnouncementView replace(@PathVariable UUID id, Caller caller, @Valid @RequestBody Draft body) {
         requireValid(body);
@@ -133,7 +166,11 @@ class DraftController {
         });
     }
 
-    @Operation(summary = "Delete the draft of an announcement")
+    @Operation(
+            summary = "Delete the draft of an announcement",
+            description = "Only a draft can be deleted.")
+    @RolesAllowed("ADMIN")
+    @ProblemCodes({"404 NOT_FOUND", "409 ANNOUNCEMENT_NOT_DRAFT"})
     @DeleteMapping("/{id}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void delete(@PathVariable UUID id) {
@@ -141,7 +178,11 @@ class DraftController {
     }
 
     /// Once the sending has begun, this shows the mail that the customers got.
-    @Operation(summary = "Get the mail of an announcement")
+    @Operation(
+            summary = "Get the mail of an announcement",
+            description = "`language` is `KO`, `EN` or any further language of the shop.")
+    @RolesAllowed("ADMIN")
+    @ProblemCodes({"404 NOT_FOUND", "409 NOTHING_TO_ANNOUNCE"})
     @GetMapping("/{id}/preview")
     MailTexts.MailPreview preview(
             @PathVariable UUID id,
@@ -151,7 +192,11 @@ class DraftController {
 
     /// The console shows this document in a frame, because its own Content-Security-Policy forbids
     /// the inline styles of mails.
-    @Operation(summary = "Get the mail of an announcement as an HTML document")
+    @Operation(
+            summary = "Get the mail of an announcement as an HTML document",
+            description = "`language` is `KO`, `EN` or any further language of the shop.")
+    @RolesAllowed("ADMIN")
+    @ProblemCodes({"404 NOT_FOUND", "409 NOTHING_TO_ANNOUNCE"})
     @GetMapping("/{id}/mail")
     @ApiResponse(
             responseCode = "200",
@@ -171,7 +216,11 @@ class DraftController {
                 .body(texts.preview(content(id), RequestedLanguage.of(language)).html());
     }
 
-    @Operation(summary = "Send an announcement to one address as a test")
+    @Operation(
+            summary = "Send an announcement to one address as a test",
+            description = "The mail goes only to `address`, in the given language.")
+    @RolesAllowed("ADMIN")
+    @ProblemCodes({"404 NOT_FOUND", "409 NOTHING_TO_ANNOUNCE"})
     @PostMapping("/{id}/tests")
     @ResponseStatus(HttpStatus.ACCEPTED)
     void test(@PathVariable UUID id, @Valid @RequestBody NewAnnouncementTest body) {

@@ -5,11 +5,13 @@ import static com.winemall.notification.announcement.DraftController.notFound;
 import com.winemall.notification.NotificationProblem;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.StrictBody;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
 import java.time.Clock;
 import java.time.Duration;
@@ -61,7 +63,16 @@ class SendingController {
         this.clock = clock;
     }
 
-    @Operation(summary = "Find out who would get an announcement, and how long that would take")
+    @Operation(
+            summary = "Find out who would get an announcement, and how long that would take",
+            description =
+                    """
+                    `lastAt` is the estimated time of the last mail, and takes waiting mails and
+                    earlier announcements into account. `late` is true if it is after `opensAt`, the
+                    first opening of the release.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes({"404 NOT_FOUND", "409 NOTHING_TO_ANNOUNCE"})
     @GetMapping("/estimate")
     SendingEstimates.Estimate estimate(
             @PathVariable UUID id, @RequestParam(required = false) @Nullable Instant sendAt) {
@@ -71,7 +82,22 @@ class SendingController {
     }
 
     /// A request that is repeated after the sending has begun changes nothing.
-    @Operation(summary = "Send an announcement now or later")
+    @Operation(
+            summary = "Send an announcement now or later",
+            description =
+                    """
+                    The announcement is sent at `sendAt`, or now if that time is absent or has
+                    passed. A time after the end of the sale gets 400. Once the sending has begun,
+                    the call changes nothing. An announcement that was stopped gets
+                    `ANNOUNCEMENT_NOT_DRAFT`.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes({
+        "404 NOT_FOUND",
+        "409 ANNOUNCEMENT_NOT_DRAFT",
+        "409 NOTHING_TO_ANNOUNCE",
+        "409 SELLER_INCOMPLETE"
+    })
     @PutMapping("/sending")
     AnnouncementView send(@PathVariable UUID id, Caller caller, @Valid @RequestBody Sending body) {
         var at = beginning(body.sendAt());
@@ -95,7 +121,15 @@ class SendingController {
     }
 
     /// An announcement that has not begun becomes a draft again.
-    @Operation(summary = "Stop an announcement")
+    @Operation(
+            summary = "Stop an announcement",
+            description =
+                    """
+                    A scheduled announcement becomes a draft again, and one that is being sent
+                    stops.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes("404 NOT_FOUND")
     @DeleteMapping("/sending")
     AnnouncementView stop(@PathVariable UUID id, Caller caller) {
         return change(

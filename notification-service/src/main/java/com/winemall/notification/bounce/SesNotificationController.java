@@ -1,9 +1,10 @@
 package com.winemall.notification.bounce;
 
 import com.winemall.notification.NotificationProblem;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.security.SecurityRequirements;
+import jakarta.annotation.security.PermitAll;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,8 +37,22 @@ class SesNotificationController {
     }
 
     /// SNS sends its JSON as `text/plain`.
-    @Operation(summary = "Receive Amazon's signed report of a bounce or a complaint")
-    @SecurityRequirements
+    @Operation(
+            summary = "Receive Amazon's signed report of a bounce or a complaint",
+            description =
+                    """
+                    The request has no token. Amazon SNS has to have signed the message within the
+                    last two hours, for one of the topics in `winemall.mail.feedback.topics`. A
+                    permanent bounce or a complaint suppresses the address. A refused message
+                    changes nothing. After a 503, SNS delivers it again.
+                    """)
+    @PermitAll
+    @ProblemCodes({
+        "401 BAD_SIGNATURE",
+        "401 SIGNATURE_EXPIRED",
+        "403 UNKNOWN_TOPIC",
+        "409 ALREADY_RECEIVED"
+    })
     @PostMapping(path = "/api/ses/notifications", consumes = MediaType.ALL_VALUE)
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void receive(@RequestBody byte[] body) {

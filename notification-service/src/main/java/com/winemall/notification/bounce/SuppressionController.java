@@ -8,9 +8,11 @@ import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.Size;
@@ -59,7 +61,11 @@ class SuppressionController {
     }
 
     /// The newest first.
-    @Operation(summary = "List the addresses that get no mails")
+    @Operation(
+            summary = "List the addresses that get no mails",
+            description =
+                    "The newest suppression comes first. Its `cause` is `BOUNCE` or `COMPLAINT`.")
+    @RolesAllowed("SUPPORT")
     @GetMapping
     PageOf<Suppression> list(
             @RequestParam(required = false) @Nullable String address,
@@ -90,7 +96,15 @@ class SuppressionController {
     }
 
     /// Lifting does not send the mails that were suppressed before. An operator can resend them.
-    @Operation(summary = "Send mails to a suppressed address again")
+    @Operation(
+            summary = "Send mails to a suppressed address again",
+            description =
+                    """
+                    The suppression stays in the list, with the `reason` and the member of staff who
+                    has lifted it.
+                    """)
+    @RolesAllowed("SUPPORT")
+    @ProblemCodes({"404 NOT_FOUND", "409 ALREADY_LIFTED"})
     @PostMapping("/{id}/lift")
     Suppression lift(@PathVariable UUID id, Caller caller, @Valid @RequestBody Reason body) {
         int lifted =

@@ -14,8 +14,10 @@ import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import io.swagger.v3.oas.annotations.Operation;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +59,15 @@ class NotificationController {
     }
 
     /// The newest first.
-    @Operation(summary = "Search the mails")
+    @Operation(
+            summary = "Search the mails",
+            description =
+                    """
+                    The newest mail comes first. A mail beyond its recipient's daily allowance is
+                    `WITHDRAWN`, and `lastError` says so. A request to pay is `WITHDRAWN` if its
+                    order was paid or ended before it was sent.
+                    """)
+    @RolesAllowed("SUPPORT")
     @GetMapping
     PageOf<MailSummary> list(
             @RequestParam(required = false) @Nullable UUID orderId,
@@ -72,14 +82,26 @@ class NotificationController {
     }
 
     /// The caller's own mails.
-    @Operation(summary = "List the customer's mails")
+    @Operation(
+            summary = "List the customer's mails",
+            description = "The list has only the mails to the caller.")
+    @RolesAllowed("CUSTOMER")
     @GetMapping("/mine")
     PageOf<MailSummary> own(Caller caller, @Valid Paging paging) {
         var filter = MailQueries.Filter.of(caller.id());
         return PageOf.of(queries.list(filter, paging), paging, () -> queries.count(filter));
     }
 
-    @Operation(summary = "Get the text of a mail")
+    @Operation(
+            summary = "Get the text of a mail",
+            description =
+                    """
+                    The text lacks codes and the tokens of links. A mail about an order has the text
+                    with which it was last sent, until its customer deletes the account. Any other
+                    text is written again with the present settings.
+                    """)
+    @RolesAllowed("SUPPORT")
+    @ProblemCodes("404 NOT_FOUND")
     @GetMapping("/{id}/text")
     MailText text(@PathVariable UUID id) {
         var mail = queries.content(new MailId(id)).orElseThrow(() -> notFound(id));
@@ -94,7 +116,22 @@ class NotificationController {
     }
 
     /// The only way that a second mail is sent for one cause.
-    @Operation(summary = "Send a mail again")
+    @Operation(
+            summary = "Send a mail again",
+            description =
+                    """
+                    The answer is `WRONG_STATUS` unless the mail is `SENT`, `FAILED`, `IN_DOUBT` or
+                    `SUPPRESSED`, and also for a reminder whose deadline has passed. It is
+                    `MAIL_OUTDATED` if a later mail has made this one untrue, such as a request to
+                    pay after a newer one or after the payment or the end of its order.
+                    """)
+    @RolesAllowed("SUPPORT")
+    @ProblemCodes({
+        "404 NOT_FOUND",
+        "409 ADDRESS_SUPPRESSED",
+        "409 MAIL_OUTDATED",
+        "409 WRONG_STATUS"
+    })
     @PostMapping("/{id}/resend")
     @ResponseStatus(HttpStatus.ACCEPTED)
     MailSummary resend(@PathVariable UUID id, Caller caller) {

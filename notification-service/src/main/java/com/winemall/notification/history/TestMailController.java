@@ -13,6 +13,7 @@ import com.winemall.starter.web.Paging;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Email;
 import jakarta.validation.constraints.NotBlank;
@@ -51,7 +52,10 @@ class TestMailController {
         this.provider = Providers.of(environment).mail();
     }
 
-    @Operation(summary = "Get the mail provider and what became of the last test mail")
+    @Operation(
+            summary = "Get the mail provider and what became of the last test mail",
+            description = "`last` is the newest test mail, as in `GET /api/notifications`.")
+    @RolesAllowed("ADMIN")
     @GetMapping
     MailTest lastMail() {
         var newest =
@@ -61,7 +65,14 @@ class TestMailController {
         return new MailTest(provider, last, last != null && queries.isSuppressed(last.id()));
     }
 
-    @Operation(summary = "Send a test mail")
+    @Operation(
+            summary = "Send a test mail",
+            description =
+                    """
+                    `language` is `KO`, `EN` or any further language of the shop.
+                    `GET /api/opening/mail` tells what became of the mail.
+                    """)
+    @RolesAllowed("ADMIN")
     @PostMapping
     @ResponseStatus(HttpStatus.ACCEPTED)
     MailTest sendMail(Caller caller, @Valid @RequestBody NewTestMail body) {

@@ -3,6 +3,7 @@ package com.winemall.notification.mail;
 import com.winemall.audit.order.MailTraceApi;
 import com.winemall.audit.order.OrderTrace;
 import com.winemall.contracts.CustomerId;
+import jakarta.annotation.security.RolesAllowed;
 import java.util.List;
 import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -17,6 +18,7 @@ class MailTraceController implements MailTraceApi {
         this.jdbc = jdbc;
     }
 
+    @RolesAllowed("ADMIN")
     @Override
     public OrderTrace trace(UUID id) {
         return jdbc.sql(

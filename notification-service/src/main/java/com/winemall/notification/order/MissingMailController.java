@@ -2,6 +2,7 @@ package com.winemall.notification.order;
 
 import com.winemall.audit.order.MissingMailApi;
 import com.winemall.audit.order.RepublishedEvent;
+import jakarta.annotation.security.RolesAllowed;
 import java.util.List;
 import org.springframework.http.HttpStatus;
 import org.springframework.transaction.support.TransactionOperations;
@@ -19,6 +20,7 @@ class MissingMailController implements MissingMailApi {
         this.transaction = transaction;
     }
 
+    @RolesAllowed("ADMIN")
     @Override
     @ResponseStatus(HttpStatus.NO_CONTENT)
     public void write(List<RepublishedEvent> events) {

@@ -2,6 +2,7 @@ package com.winemall.notification.order;
 
 import com.winemall.starter.web.Caller;
 import io.swagger.v3.oas.annotations.Operation;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Email;
 import jakarta.validation.constraints.NotBlank;
@@ -29,14 +30,25 @@ class NewOrderRecipientController {
     }
 
     /// Who gets a mail for each paid order.
-    @Operation(summary = "Get the addresses that are told of each paid order")
+    @Operation(
+            summary = "Get the addresses that are told of each paid order",
+            description = "A shop has up to 5 such addresses.")
+    @RolesAllowed("ADMIN")
     @GetMapping
     Recipients find() {
         return new Recipients(recipients.all());
     }
 
     /// An empty list ends these mails.
-    @Operation(summary = "Set the addresses that are told of each paid order")
+    @Operation(
+            summary = "Set the addresses that are told of each paid order",
+            description =
+                    """
+                    Each of up to 5 addresses gets a mail for each order that is paid after it was
+                    added. The mail about a pick-up waits 30 s, and is left out if the order is
+                    handed over by then.
+                    """)
+    @RolesAllowed("ADMIN")
     @PutMapping
     Recipients replace(Caller caller, @Valid @RequestBody Recipients body) {
         recipients.replace(body.addresses());

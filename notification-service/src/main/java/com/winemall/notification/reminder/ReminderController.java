@@ -5,9 +5,11 @@ import com.winemall.notification.NotificationProblem;
 import com.winemall.notification.lookup.Lookups;
 import com.winemall.starter.clients.api.SaleLookup;
 import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.annotation.security.RolesAllowed;
 import java.time.Clock;
 import java.util.List;
 import java.util.UUID;
@@ -36,7 +38,10 @@ class ReminderController {
         this.clock = clock;
     }
 
-    @Operation(summary = "List the releases that the customer will be reminded of")
+    @Operation(
+            summary = "List the releases that the customer will be reminded of",
+            description = "The next release comes first.")
+    @RolesAllowed("CUSTOMER")
     @GetMapping("/api/release-reminders")
     List<RemindedRelease> all(Caller caller) {
         return reminders.requestedBy(caller.id(), clock.instant()).stream()
@@ -45,7 +50,17 @@ class ReminderController {
     }
 
     /// Only the first request for a release asks order-service about it.
-    @Operation(summary = "Ask for a mail shortly before a release opens")
+    @Operation(
+            summary = "Ask for a mail shortly before a release opens",
+            description =
+                    """
+                    The caller gets one mail about 15 minutes before the release opens to them, or
+                    before its lottery begins, and one after each change of that time. An allocation
+                    is not found. The answer is `RELEASE_NOT_PLANNED` if the release has opened to
+                    all or is over.
+                    """)
+    @RolesAllowed("CUSTOMER")
+    @ProblemCodes({"404 EVENT_NOT_FOUND", "409 RELEASE_NOT_PLANNED"})
     @PutMapping(PATH)
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void request(@PathVariable UUID id, Caller caller) {
@@ -70,7 +85,10 @@ class ReminderController {
         reminders.request(releaseId, caller.id(), caller.grade(), now);
     }
 
-    @Operation(summary = "Cancel the reminder of a release")
+    @Operation(
+            summary = "Cancel the reminder of a release",
+            description = "The call also succeeds if there was no reminder.")
+    @RolesAllowed("CUSTOMER")
     @DeleteMapping(PATH)
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void cancel(@PathVariable UUID id, Caller caller) {

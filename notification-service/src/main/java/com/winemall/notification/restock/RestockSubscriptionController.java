@@ -3,8 +3,10 @@ package com.winemall.notification.restock;
 import com.winemall.contracts.ProductId;
 import com.winemall.notification.NotificationProblem;
 import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import io.swagger.v3.oas.annotations.Operation;
+import jakarta.annotation.security.RolesAllowed;
 import java.util.List;
 import java.util.UUID;
 import org.springframework.http.HttpStatus;
@@ -29,19 +31,34 @@ class RestockSubscriptionController {
         this.notices = notices;
     }
 
-    @Operation(summary = "List the customer's restock notices")
+    @Operation(
+            summary = "List the customer's restock notices",
+            description = "The newest notice comes first.")
+    @RolesAllowed("CUSTOMER")
     @GetMapping("/api/restock-subscriptions")
     List<SubscribedProduct> all(Caller caller) {
         return subscriptions.of(caller.id()).stream().map(SubscribedProduct::new).toList();
     }
 
-    @Operation(summary = "Find out whether the customer has a restock notice for a wine")
+    @Operation(
+            summary = "Find out whether the customer has a restock notice for a wine",
+            description = "`subscribed` is false once the notice has ended.")
+    @RolesAllowed("CUSTOMER")
     @GetMapping(PATH)
     RestockSubscription find(@PathVariable UUID id, Caller caller) {
         return new RestockSubscription(subscriptions.isSubscribed(caller.id(), new ProductId(id)));
     }
 
-    @Operation(summary = "Ask for a mail when a wine is back")
+    @Operation(
+            summary = "Ask for a mail when a wine is back",
+            description =
+                    """
+                    The customer gets a mail each time the wine becomes available again. The notice
+                    ends when the customer orders the wine, after 3 mails, or with `DELETE`. A
+                    customer can have 1,000 notices. The call can be repeated.
+                    """)
+    @RolesAllowed("CUSTOMER")
+    @ProblemCodes("409 TOO_MANY_SUBSCRIPTIONS")
     @PutMapping(PATH)
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void subscribe(@PathVariable UUID id, Caller caller) {
@@ -52,7 +69,10 @@ class RestockSubscriptionController {
         }
     }
 
-    @Operation(summary = "End the restock notice for a wine")
+    @Operation(
+            summary = "End the restock notice for a wine",
+            description = "The call can be repeated.")
+    @RolesAllowed("CUSTOMER")
     @DeleteMapping(PATH)
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void unsubscribe(@PathVariable UUID id, Caller caller) {

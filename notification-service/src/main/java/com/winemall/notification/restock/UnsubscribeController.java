@@ -6,12 +6,13 @@ import com.winemall.notification.template.UnsubscribeLinks;
 import com.winemall.notification.template.UnsubscribeLinks.Subscription;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.Messages;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
-import io.swagger.v3.oas.annotations.security.SecurityRequirements;
+import jakarta.annotation.security.PermitAll;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -60,8 +61,11 @@ class UnsubscribeController {
         this.subscriptions = subscriptions;
     }
 
-    @Operation(summary = "Get the page that offers to end a restock notice")
-    @SecurityRequirements
+    @Operation(
+            summary = "Get the page that offers to end a restock notice",
+            description = "The answer is an HTML page that asks for confirmation. Nothing changes.")
+    @PermitAll
+    @ProblemCodes("400 INVALID_LINK")
     @GetMapping
     @ApiResponse(
             responseCode = "200",
@@ -73,8 +77,16 @@ class UnsubscribeController {
         return page(QUESTION, read(token));
     }
 
-    @Operation(summary = "End a restock notice by the link in its mail")
-    @SecurityRequirements
+    @Operation(
+            summary = "End a restock notice by the link in its mail",
+            description =
+                    """
+                    This is the one-click unsubscribe of RFC 8058, which pages of any origin may
+                    send, and which can be repeated. It also prevents new notices for that wine
+                    until the customer's next `PUT`. The answer is an HTML page.
+                    """)
+    @PermitAll
+    @ProblemCodes("400 INVALID_LINK")
     @PostMapping
     @ApiResponse(
             responseCode = "200",

@@ -11,10 +11,12 @@ import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.SecurityLog;
 import com.winemall.starter.web.StepUpRequired;
 import io.swagger.v3.oas.annotations.Operation;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
 import java.net.URI;
 import java.time.Clock;
@@ -65,13 +67,28 @@ class WebhookEndpointController {
         this.ids = ids;
     }
 
-    @Operation(summary = "List the endpoints of webhooks")
+    @Operation(
+            summary = "List the endpoints of webhooks",
+            description =
+                    """
+                    An endpoint `needsAttention` if it has failed for two hours, or if its answer
+                    410 has turned it off.
+                    """)
+    @RolesAllowed("ADMIN")
     @GetMapping
     List<WebhookEndpoint> list() {
         return endpoints.all();
     }
 
-    @Operation(summary = "Get an endpoint of webhooks")
+    @Operation(
+            summary = "Get an endpoint of webhooks",
+            description =
+                    """
+                    An endpoint `needsAttention` if it has failed for two hours, or if its answer
+                    410 has turned it off.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes("404 NOT_FOUND")
     @GetMapping("/{id}")
     WebhookEndpoint find(@PathVariable UUID id) {
         return endpoints.all().stream()
@@ -81,7 +98,19 @@ class WebhookEndpointController {
                         new ProblemException(CommonProblem.NOT_FOUND, "There is no webhook " + id));
     }
 
-    @Operation(summary = "Add an endpoint of webhooks, and get its secret once")
+    @Operation(
+            summary = "Add an endpoint of webhooks, and get its secret once",
+            description =
+                    """
+                    A shop can have ten endpoints. `docs/integrations.md` describes the events. The
+                    call needs a login of the last five minutes.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes({
+        "401 INSUFFICIENT_USER_AUTHENTICATION",
+        "409 TOO_MANY_WEBHOOKS",
+        "422 URL_NOT_ALLOWED"
+    })
     @PostMapping
     @ResponseStatus(HttpStatus.CREATED)
     WebhookSecret add(Caller caller, @Valid @RequestBody WebhookForm body) {
@@ -101,7 +130,15 @@ class WebhookEndpointController {
         return new WebhookSecret(id, secret, null);
     }
 
-    @Operation(summary = "Change an endpoint of webhooks, or turn it on or off")
+    @Operation(
+            summary = "Change an endpoint of webhooks, or turn it on or off",
+            description =
+                    """
+                    What is sent to an endpoint that is not `active` waits until it is. The call
+                    needs a login of the last five minutes.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes({"401 INSUFFICIENT_USER_AUTHENTICATION", "404 NOT_FOUND", "422 URL_NOT_ALLOWED"})
     @PutMapping("/{id}")
     WebhookEndpoint change(
             @PathVariable UUID id, Caller caller, @Valid @RequestBody WebhookForm body) {
@@ -118,7 +155,11 @@ class WebhookEndpointController {
         return find(id);
     }
 
-    @Operation(summary = "Delete an endpoint of webhooks")
+    @Operation(
+            summary = "Delete an endpoint of webhooks",
+            description = "The endpoint gets no further events.")
+    @RolesAllowed("ADMIN")
+    @ProblemCodes("404 NOT_FOUND")
     @DeleteMapping("/{id}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void delete(@PathVariable UUID id, Caller caller) {
@@ -127,7 +168,15 @@ class WebhookEndpointController {
     }
 
     /// Only two secrets sign, so a second call within a day ends the oldest one at once.
-    @Operation(summary = "Make a new secret; the previous one signs as well for a day")
+    @Operation(
+            summary = "Make a new secret; the previous one signs as well for a day",
+            description =
+                    """
+                    A second call within those 24 hours ends the oldest secret at once, and answers
+                    `endedEarlierSecret: true`. The call needs a login of the last five minutes.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes({"401 INSUFFICIENT_USER_AUTHENTICATION", "404 NOT_FOUND"})
     @PostMapping("/{id}/secret")
     WebhookSecret replaceSecret(@PathVariable UUID id, Caller caller) {
         StepUpRequired.check(clock.instant());
@@ -144,7 +193,11 @@ class WebhookEndpointController {
         return new WebhookSecret(id, secret, endsEarlierSecret ? true : null);
     }
 
-    @Operation(summary = "Send a test event to an endpoint")
+    @Operation(
+            summary = "Send a test event to an endpoint",
+            description = "The answer is the delivery, which is sent before the waiting ones.")
+    @RolesAllowed("ADMIN")
+    @ProblemCodes("404 NOT_FOUND")
     @PostMapping("/{id}/tests")
     @ResponseStatus(HttpStatus.ACCEPTED)
     WebhookDelivery test(@PathVariable UUID id) {
@@ -154,7 +207,11 @@ class WebhookEndpointController {
         return delivery(id, deliveryId);
     }
 
-    @Operation(summary = "List the events of an endpoint, the newest first")
+    @Operation(
+            summary = "List the events of an endpoint, the newest first",
+            description = "The status of a delivery is `PENDING`, `DELIVERED` or `FAILED`.")
+    @RolesAllowed("ADMIN")
+    @ProblemCodes("404 NOT_FOUND")
     @GetMapping("/{id}/deliveries")
     PageOf<WebhookDelivery> deliveries(
             @PathVariable UUID id,
@@ -164,7 +221,11 @@ class WebhookEndpointController {
         return deliveries.page(find(id).id(), status, paging);
     }
 
-    @Operation(summary = "Send an event to its endpoint again")
+    @Operation(
+            summary = "Send an event to its endpoint again",
+            description = "The answer is the delivery, which is sent before the waiting ones.")
+    @RolesAllowed("ADMIN")
+    @ProblemCodes("404 NOT_FOUND")
     @PostMapping("/{id}/deliveries/{deliveryId}/resend")
     @ResponseStatus(HttpStatus.ACCEPTED)
     WebhookDelivery resend(@PathVariable UUID id, @PathVariable UUID deliveryId) {
@@ -173,7 +234,11 @@ class WebhookEndpointController {
         return delivery(id, deliveryId);
     }
 
-    @Operation(summary = "Send all events that an endpoint has not received")
+    @Operation(
+            summary = "Send all events that an endpoint has not received",
+            description = "These events are due at once. The answer is the endpoint.")
+    @RolesAllowed("ADMIN")
+    @ProblemCodes("404 NOT_FOUND")
     @PostMapping("/{id}/resend")
     @ResponseStatus(HttpStatus.ACCEPTED)
     WebhookEndpoint resendMissing(@PathVariable UUID id) {

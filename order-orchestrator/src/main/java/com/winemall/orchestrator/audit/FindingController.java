@@ -8,10 +8,12 @@ import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.Problem;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.StrictBody;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.NotNull;
@@ -58,7 +60,20 @@ class FindingController {
         this.results = results;
     }
 
-    @Operation(summary = "List the findings of the audit")
+    @Operation(
+            summary = "List the findings of the audit",
+            description =
+                    """
+                    The newest finding comes first, and `status` is `OPEN` by default. `subject` is
+                    the id of what the violation is about, and `subjectKind` says what that is, such
+                    as `ORDER`, `WINE` or `SALE`.
+
+                    `holdsOrder` is true while a finding about an order's bottles or money is open.
+                    A paid order then has the `hold` `IN_DOUBT` unless it already has another hold.
+                    Packing, shipping and handing over then get `ORDER_ON_HOLD`, refunds get
+                    `NOT_REFUNDABLE`, and the refund of a cancellation is `HELD`.
+                    """)
+    @RolesAllowed("ADMIN")
     @GetMapping
     PageOf<Finding> list(
             @RequestParam(defaultValue = "OPEN") Finding.Status status, @Valid Paging paging) {
@@ -69,7 +84,15 @@ class FindingController {
                 () -> findings.count(status));
     }
 
-    @Operation(summary = "Accept a finding as it is")
+    @Operation(
+            summary = "Accept a finding as it is",
+            description =
+                    """
+                    The next audit becomes due at once. From that audit on, the finding no longer
+                    counts as a violation of its rule, and no longer keeps its order on hold.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes({"404 FINDING_NOT_FOUND", "409 FINDING_NOT_OPEN"})
     @PostMapping("/{id}/acknowledgement")
     Finding acknowledge(
             Caller caller, @PathVariable UUID id, @Valid @RequestBody NewAcknowledgement body) {
@@ -80,7 +103,15 @@ class FindingController {
         return find(id);
     }
 
-    @Operation(summary = "See how a finding can be repaired")
+    @Operation(
+            summary = "See how a finding can be repaired",
+            description =
+                    """
+                    The answer says what each possible repair would do now. `unavailable` names the
+                    services that did not answer. A resolved finding gets `FINDING_NOT_OPEN`.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes({"404 FINDING_NOT_FOUND", "409 FINDING_NOT_OPEN", "409 REPAIR_OUTDATED"})
     @GetMapping("/{id}/repairs")
     OfferedRepairs preview(
             Caller caller,
@@ -90,7 +121,17 @@ class FindingController {
         return repairs.preview(request(id, caller, authorization));
     }
 
-    @Operation(summary = "Run a repair that the preview has shown")
+    @Operation(
+            summary = "Run a repair that the preview has shown",
+            description =
+                    """
+                    The finding is resolved by the next audit that no longer finds it. The answer is
+                    `REPAIR_OUTDATED` if the repair would now do something other than its preview
+                    showed. After a 503, a part of the repair may have been done, and a new preview
+                    shows what remains.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes({"404 FINDING_NOT_FOUND", "409 FINDING_NOT_OPEN", "409 REPAIR_OUTDATED"})
     @PostMapping("/{id}/repairs")
     Finding repair(
             Caller caller,

@@ -3,9 +3,11 @@ package com.winemall.orchestrator.audit;
 import com.winemall.audit.Check;
 import com.winemall.orchestrator.audit.AuditResults.Findings;
 import com.winemall.starter.web.Problem;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
+import jakarta.annotation.security.RolesAllowed;
 import java.util.List;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
@@ -43,7 +45,16 @@ class ShopAuditController {
 
     /// Audits the shop now. With `onlyChanges`, it checks what has changed since the last run and
     /// what the open findings name, like a scheduled audit.
-    @Operation(summary = "Run the audit of the whole shop")
+    @Operation(
+            summary = "Run the audit of the whole shop",
+            description =
+                    """
+                    The audit checks everything. With `onlyChanges=true` it checks what has changed
+                    since the last run and what the open findings name, like a scheduled audit.
+                    `ruleId` identifies a rule. `title` has its sentence, which may be reworded, and
+                    `name` is the English one.
+                    """)
+    @RolesAllowed("ADMIN")
     @GetMapping("/api/audit")
     List<Check> audit(
             @Parameter(hidden = true) @RequestHeader(HttpHeaders.AUTHORIZATION)
@@ -58,7 +69,17 @@ class ShopAuditController {
 
     /// The audit runs in the background, so it may take longer than the gateway waits. [#latest]
     /// has its progress, and then its result.
-    @Operation(summary = "Start an audit in the background")
+    @Operation(
+            summary = "Start an audit in the background",
+            description =
+                    """
+                    This is the audit of `GET /api/audit`, but it may take longer than the 55 s that
+                    the gateway waits. Requests that arrive during a run share the next run. The
+                    answer is that of `GET /api/audit/latest`. The call needs the setting
+                    `winemall.auditor.secret`.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes("409 NO_AUDITOR_SECRET")
     @PostMapping("/api/audit/runs")
     @ResponseStatus(HttpStatus.ACCEPTED)
     Findings start(@RequestParam(defaultValue = "false") boolean onlyChanges) {
@@ -70,7 +91,13 @@ class ShopAuditController {
     }
 
     /// The result of the last audit, scheduled or not.
-    @Operation(summary = "Get the result of the last audit")
+    @Operation(
+            summary = "Get the result of the last audit",
+            description =
+                    """
+                    `percentDone` is present while an audit is requested or runs in the background.
+                    """)
+    @RolesAllowed("ADMIN")
     @GetMapping("/api/audit/latest")
     Findings latest() {
         return results.latest();

@@ -6,9 +6,11 @@ import com.winemall.starter.monitoring.DataLossResolution;
 import com.winemall.starter.monitoring.DatabaseApi;
 import com.winemall.starter.monitoring.DatabaseState;
 import com.winemall.starter.web.CommonProblem;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,7 +48,17 @@ class DatabasesController {
     }
 
     @Operation(
-            summary = "List the databases of all services, with data losses and differing clocks")
+            summary = "List the databases of all services, with data losses and differing clocks",
+            description =
+                    """
+                    `rewind` is present while a database has lost the changes from between
+                    `lostAfter` and `noticedAt`, and no administrator has resolved that. From a data
+                    loss of orders, stock, coupons or sagas until the end of the first audit after
+                    it, a shipment, a readiness and a collection get `SHIPPING_STOPPED`, and the
+                    rows of a tracking file get that result. `differingClocks` lists `PostgreSQL` or
+                    `Redis` if its clock differs from the service's clock by more than 2 s.
+                    """)
+    @RolesAllowed("ADMIN")
     @GetMapping
     Databases list(
             @Parameter(hidden = true) @RequestHeader(HttpHeaders.AUTHORIZATION)
@@ -69,7 +81,15 @@ class DatabasesController {
 
     /// Says that what the database has lost is repaired. The shop sells again when no data loss
     /// that stops it is open.
-    @Operation(summary = "Resolve the data loss of a database")
+    @Operation(
+            summary = "Resolve the data loss of a database",
+            description =
+                    """
+                    The selling that was stopped because of the data loss resumes within 3 s. The
+                    call can be repeated. The answer is 503 if the service does not answer.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes("404 NOT_FOUND")
     @PostMapping("/{service}/rewinds/{id}/resolution")
     DatabaseState resolve(
             @PathVariable String service,

@@ -10,10 +10,12 @@ import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.Problem;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Schema;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -58,7 +60,16 @@ class DeadLettersController {
 
     /// Lists the newest letters first. Services that do not respond are skipped, and the response
     /// names them in `unavailable`.
-    @Operation(summary = "Search the dead letters of all services")
+    @Operation(
+            summary = "Search the dead letters of all services",
+            description =
+                    """
+                    The newest dead letter comes first. `q` is a key, a message's id, a type, or a
+                    part of the error or the payload. The payload is cut after 8,000 characters.
+                    `unavailable` lists the services that did not answer, and the answer is 503 if
+                    none answered.
+                    """)
+    @RolesAllowed("ADMIN")
     @GetMapping
     DeadLetterPage search(
             @Valid Paging paging,
@@ -109,7 +120,17 @@ class DeadLettersController {
         return pages;
     }
 
-    @Operation(summary = "Handle a dead letter again")
+    @Operation(
+            summary = "Handle a dead letter again",
+            description =
+                    """
+                    The dead letter is then `REDRIVEN`, or still `WAITING` with the new `error`
+                    among its `actions`. Repeating a successful redrive has no effect, and a
+                    discarded letter gets `WRONG_STATUS`. The answer is 503 if its service may be
+                    down.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes({"404 NOT_FOUND", "409 WRONG_STATUS"})
     @PostMapping("/{id}/redrive")
     DeadLetterView redrive(
             @Parameter(schema = @Schema(type = "string")) @PathVariable UUID id,
@@ -118,7 +139,15 @@ class DeadLettersController {
         return decide(id, service -> service.redrive(id), authorization);
     }
 
-    @Operation(summary = "Discard a dead letter")
+    @Operation(
+            summary = "Discard a dead letter",
+            description =
+                    """
+                    The call can be repeated, and a redriven letter gets `WRONG_STATUS`. The answer
+                    is 503 if its service may be down.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes({"404 NOT_FOUND", "409 WRONG_STATUS"})
     @PostMapping("/{id}/discard")
     DeadLetterView discard(
             @Parameter(schema = @Schema(type = "string")) @PathVariable UUID id,

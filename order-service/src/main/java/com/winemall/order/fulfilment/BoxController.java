@@ -8,12 +8,16 @@ import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderBatch;
 import com.winemall.order.orders.core.fulfilment.BoxRules;
 import com.winemall.order.orders.core.fulfilment.FulfilmentRules.Outcome;
+import com.winemall.order.orders.web.CustomerAction;
 import com.winemall.order.orders.web.OrderAccess;
 import com.winemall.order.orders.web.OrderView;
+import com.winemall.starter.security.AccessRules;
 import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.StrictBody;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
 import java.util.List;
@@ -42,7 +46,35 @@ class BoxController {
     }
 
     /// The order gets the other order's address, and pays only what it adds to the delivery.
-    @Operation(summary = "Add an unpaid order to a paid one that is not packed yet")
+    @Operation(
+            summary = "Add an unpaid order to a paid one that is not packed yet",
+            description =
+                    """
+                    Both orders belong to the caller. The unpaid order gets the address of the paid
+                    order `orderId`, and both have that id as their `boxId`. Delivery is priced for
+                    the whole box: the added order pays only an increase, and if its payment makes
+                    the box free, the delivery that was paid is refunded.
+                    `PUT /api/orders/{id}/fulfilment` takes it out again.
+
+                    The answer is `BOX_CLOSED` unless the other order is to be sent, was priced for
+                    delivery to its present zone, and is neither packed, on hold nor itself added.
+                    It is `COUNTRY_NOT_SERVED` if the shop no longer delivers there, and
+                    `FULFILMENT_NOT_POSSIBLE` if too little would be left to pay.
+
+                    The address, packing, shipment and delivery of one order then apply to the whole
+                    box. While an added order is paid, the customer cannot cancel the order to which
+                    it was added.
+                    """)
+    @RolesAllowed("CUSTOMER")
+    @CustomerAction
+    @ProblemCodes({
+        "403 CONFLICT_OF_INTEREST",
+        "404 ORDER_NOT_FOUND",
+        "409 BOX_CLOSED",
+        "409 COUNTRY_NOT_SERVED",
+        "409 FULFILMENT_NOT_POSSIBLE",
+        "409 WRONG_STATUS"
+    })
     @PutMapping
     OrderView add(Caller caller, @PathVariable UUID id, @Valid @RequestBody BoxChoice body) {
         var added = new OrderId(id);
@@ -65,7 +97,16 @@ class BoxController {
                                 .orElseGet(Outcome.BoxClosed::new));
     }
 
-    @Operation(summary = "List the other orders in an order's box")
+    @Operation(
+            summary = "List the other orders in an order's box",
+            description =
+                    """
+                    The order's customer and staff can read them. The orders in `apart` are unpaid,
+                    on hold, or were sent at another time. A box is `full` with ten orders,
+                    including those that have ended, and nothing can then be added to it.
+                    """)
+    @RolesAllowed(AccessRules.ANY_TOKEN)
+    @ProblemCodes("404 ORDER_NOT_FOUND")
     @GetMapping
     Box find(Caller caller, @PathVariable UUID id) {
         var order = OrderAccess.asCustomerOrStaff(orders, caller, id);

@@ -16,17 +16,22 @@ import com.winemall.order.orders.core.fulfilment.StoreId;
 import com.winemall.order.orders.core.offlinepayments.MoneyEntry;
 import com.winemall.order.orders.core.offlinepayments.MoneyEntry.Means;
 import com.winemall.order.orders.core.offlinepayments.OfflinePaymentRules.NewEntry;
+import com.winemall.order.orders.web.CustomerAction;
 import com.winemall.order.orders.web.NewFulfilment;
+import com.winemall.order.orders.web.NoStaffDecision;
 import com.winemall.order.orders.web.OrderProblem;
 import com.winemall.order.orders.web.OrderView;
+import com.winemall.starter.security.AccessRules;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.RetryLater;
 import com.winemall.starter.web.StrictBody;
 import com.winemall.tokens.Role;
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.security.SecurityRequirements;
+import jakarta.annotation.security.PermitAll;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.AssertTrue;
 import jakarta.validation.constraints.NotBlank;
@@ -91,7 +96,14 @@ class FulfilmentController {
     /// Returns an empty list if the shop offers no pick-up.
     ///
     /// @param all whether to list all stores instead, also closed and removed ones
-    @Operation(summary = "List the stores in which orders can be collected")
+    @Operation(
+            summary = "List the stores in which orders can be collected",
+            description =
+                    """
+                    These are the stores that take orders. With `all=true` the call lists all
+                    stores, because earlier orders may name one that is closed or removed.
+                    """)
+    @RolesAllowed(AccessRules.ANY_TOKEN)
     @GetMapping("/api/stores")
     List<Store> stores(@RequestParam(defaultValue = "false") boolean all) {
         var fulfilment = settings.get().fulfilment();
@@ -100,8 +112,14 @@ class FulfilmentController {
                 .toList();
     }
 
-    @Operation(summary = "Get the ways in which orders reach customers")
-    @SecurityRequirements
+    @Operation(
+            summary = "Get the ways in which orders reach customers",
+            description =
+                    """
+                    The amounts are for one bottle in the shop's country. `deliveryVaries` says
+                    whether the cost depends on the place or on the number of bottles.
+                    """)
+    @PermitAll
     @GetMapping("/api/fulfilment")
     Offered offered() {
         var current = settings.get();
@@ -116,7 +134,23 @@ class FulfilmentController {
     }
 
     /// Sets how an order that is not paid yet reaches its customer, and with it the delivery cost.
-    @Operation(summary = "Choose pick-up or delivery for an unpaid order")
+    @Operation(
+            summary = "Choose pick-up or delivery for an unpaid order",
+            description =
+                    """
+                    Only the order's customer can choose, and only until its payment has begun. The
+                    answer has the new delivery cost. An order that was added to a box is taken out
+                    of it.
+                    """)
+    @RolesAllowed("CUSTOMER")
+    @CustomerAction
+    @ProblemCodes({
+        "403 CONFLICT_OF_INTEREST",
+        "404 ORDER_NOT_FOUND",
+        "409 COUNTRY_NOT_SERVED",
+        "409 FULFILMENT_NOT_POSSIBLE",
+        "409 WRONG_STATUS"
+    })
     @PutMapping("/api/orders/{id}/fulfilment")
     OrderView choose(Caller caller, @PathVariable UUID id, @Valid @RequestBody NewFulfilment body) {
         var wanted = body.resolve(settings.get().fulfilment(), settings.get().law().country(), "");
@@ -127,7 +161,36 @@ class FulfilmentController {
     }
 
     /// Changes address and note of an order until it is packed.
-    @Operation(summary = "Change the address of an order")
+    @Operation(
+            summary = "Change the address of an order",
+            description =
+                    """
+                    The order's customer or staff can change the address while the order is
+                    `RESERVED`, `NOTPAYED` or `PREPARING`, and is not packed. The price does not
+                    change. If the order is paid, the customer gets a mail.
+
+                    - `FULFILMENT_NOT_POSSIBLE` is the answer for a pick-up.
+                    - `FULFILMENT_MISSING` means that the customer has not chosen a fulfilment.
+                      Staff can give such an order an address once it is paid.
+                    - `COUNTRY_FIXED` is the answer if the customer changes the country of a paid
+                      order.
+                    - `DELIVERY_ZONE_FIXED` is the answer if the customer moves a paid order or its
+                      box to a dearer zone, or if an unpaid order would change its zone, which
+                      `PUT /api/orders/{id}/fulfilment` can do.
+                    """)
+    @RolesAllowed({"CUSTOMER", "CELLAR", "SUPPORT"})
+    @CustomerAction
+    @ProblemCodes({
+        "403 CONFLICT_OF_INTEREST",
+        "404 ORDER_NOT_FOUND",
+        "409 COUNTRY_FIXED",
+        "409 COUNTRY_NOT_SERVED",
+        "409 DELIVERY_ZONE_FIXED",
+        "409 FULFILMENT_MISSING",
+        "409 FULFILMENT_NOT_POSSIBLE",
+        "409 ORDER_PACKED",
+        "409 WRONG_STATUS"
+    })
     @PutMapping("/api/orders/{id}/address")
     OrderView changeAddress(
             Caller caller, @PathVariable UUID id, @Valid @RequestBody AddressChange body) {
@@ -148,27 +211,58 @@ class FulfilmentController {
 
     /// The answer has the address for the label. The address cannot change while the order is
     /// packed. This call also confirms changed contents, for any order in the shop.
-    @Operation(summary = "Mark an order as packed")
+    @Operation(
+            summary = "Mark an order as packed",
+            description =
+                    """
+                    The order gets `packedAt`, after which its address cannot change. The call also
+                    confirms changed contents, even of an order for pick-up.
+                    """)
+    @RolesAllowed("CELLAR")
+    @NoStaffDecision
+    @ProblemCodes({
+        "403 OWN_ORDER",
+        "404 ORDER_NOT_FOUND",
+        "409 FULFILMENT_MISSING",
+        "409 FULFILMENT_NOT_POSSIBLE",
+        "409 ORDER_ON_HOLD",
+        "409 WRONG_STATUS"
+    })
     @PostMapping("/api/orders/{id}/packing")
     OrderView pack(@PathVariable UUID id) {
         return byStaff(id, it -> it.box().pack());
     }
 
-    @Operation(summary = "Mark an order as not packed")
+    @Operation(
+            summary = "Mark an order as not packed",
+            description = "The order loses `packedAt`, so its address can change again.")
+    @RolesAllowed("CELLAR")
+    @NoStaffDecision
+    @ProblemCodes({"403 OWN_ORDER", "404 ORDER_NOT_FOUND", "409 WRONG_STATUS"})
     @DeleteMapping("/api/orders/{id}/packing")
     OrderView unpack(@PathVariable UUID id) {
         return byStaff(id, it -> it.box().unpack());
     }
 
     /// The names of the carriers in the shop's country whose parcels get a link.
-    @Operation(summary = "List the carriers whose parcels can be tracked")
+    @Operation(
+            summary = "List the carriers whose parcels can be tracked",
+            description = "The parcels of these carriers get a `trackingUrl`.")
+    @RolesAllowed("CELLAR")
     @GetMapping("/api/carriers")
     List<String> carriers() {
         return carriers.namesIn(settings.get().law().country());
     }
 
     /// The orders that wait under the code that a customer shows.
-    @Operation(summary = "Find the orders that wait under a pick-up code")
+    @Operation(
+            summary = "Find the orders that wait under a pick-up code",
+            description =
+                    """
+                    These orders are `READY`, or are paid at pick-up. The answer is 429 after 60
+                    codes in 10 minutes.
+                    """)
+    @RolesAllowed("CELLAR")
     @GetMapping("/api/pickups")
     List<OrderView> under(Caller caller, @RequestParam @NotBlank @Size(max = 20) String code) {
         return finding
@@ -181,7 +275,25 @@ class FulfilmentController {
                 .toList();
     }
 
-    @Operation(summary = "Mark an order as ready for pick-up")
+    @Operation(
+            summary = "Mark an order as ready for pick-up",
+            description =
+                    """
+                    The order becomes `READY`, and the customer gets a pick-up code.
+                    `POST /api/orders/{id}/shipment` explains the problem codes.
+                    """)
+    @RolesAllowed("CELLAR")
+    @NoStaffDecision
+    @ProblemCodes({
+        "403 OWN_ORDER",
+        "404 ORDER_NOT_FOUND",
+        "409 CONTENTS_CHANGED",
+        "409 FULFILMENT_NOT_POSSIBLE",
+        "409 ORDER_ON_HOLD",
+        "409 REPLACEMENT_NOT_PAID_FOR",
+        "409 SHIPPING_STOPPED",
+        "409 WRONG_STATUS"
+    })
     @PostMapping("/api/orders/{id}/readiness")
     OrderView ready(
             @PathVariable UUID id, @Valid @RequestBody(required = false) @Nullable Place body) {
@@ -191,7 +303,16 @@ class FulfilmentController {
     }
 
     /// The customer is told that the code is no longer valid.
-    @Operation(summary = "Withdraw the readiness of an order that is not ready")
+    @Operation(
+            summary = "Withdraw the readiness of an order that is not ready",
+            description =
+                    """
+                    This undoes a step that was recorded by mistake. The order is `PREPARING` again.
+                    Its pick-up code becomes invalid, and the customer gets a mail about that.
+                    """)
+    @RolesAllowed("CELLAR")
+    @NoStaffDecision
+    @ProblemCodes({"403 OWN_ORDER", "404 ORDER_NOT_FOUND", "409 WRONG_STATUS"})
     @DeleteMapping("/api/orders/{id}/readiness")
     OrderView withdrawReadiness(@PathVariable UUID id) {
         return byStaff(id, it -> it.fulfilment().withdrawReadiness());
@@ -199,7 +320,35 @@ class FulfilmentController {
 
     /// With a payment, the money is recorded first. Only the answer 200 allows staff to give the
     /// bottles out; after a 503 they repeat the call.
-    @Operation(summary = "Hand an order over in a store")
+    @Operation(
+            summary = "Hand an order over in a store",
+            description =
+                    """
+                    The order becomes `COLLECTED`, and names the member of staff who handed it over.
+                    After 5 wrong codes, the answer is 429 for 10 minutes.
+
+                    An order that is paid at pick-up takes the `payment`, and need not have been
+                    `READY`. A wrong code or amount records nothing. After a 503 the money may be
+                    recorded: keep the bottles, and repeat the call. `STOCK_LOST` means that the
+                    order has ended since its money was recorded.
+                    """)
+    @RolesAllowed("CELLAR")
+    @NoStaffDecision
+    @ProblemCodes({
+        "403 OWN_ORDER",
+        "404 ORDER_NOT_FOUND",
+        "409 AMOUNT_DIFFERS",
+        "409 CONTENTS_CHANGED",
+        "409 FULFILMENT_NOT_POSSIBLE",
+        "409 NO_DIRECT_PAYMENT",
+        "409 ORDER_ON_HOLD",
+        "409 REPLACEMENT_NOT_PAID_FOR",
+        "409 SHIPPING_STOPPED",
+        "409 STOCK_LOST",
+        "409 TOO_MANY_ENTRIES",
+        "409 WRONG_STATUS",
+        "422 WRONG_CODE"
+    })
     @PostMapping("/api/orders/{id}/collection")
     OrderView collect(Caller caller, @PathVariable UUID id, @Valid @RequestBody HandOver body) {
         if (body.payment() != null) {
@@ -232,7 +381,43 @@ class FulfilmentController {
     }
 
     /// A second request with other details corrects the shipment, or adds parcels.
-    @Operation(summary = "Record or correct the shipment of an order")
+    @Operation(
+            summary = "Record or correct the shipment of an order",
+            description =
+                    """
+                    Each tracking number stands for one parcel. If one field contains several
+                    numbers of at least nine characters, it is split into those numbers. Until the
+                    order is delivered or refunded, another call with all numbers corrects the
+                    shipment or adds parcels, and sends a new mail. Shipping a box takes unpaid
+                    orders out of it, and they get their own delivery costs again.
+
+                    - `ADDRESS_CHANGED` means that the address was changed after the payment, and
+                      the order is not packed.
+                    - `CONTENTS_CHANGED` means that bottles were cancelled or refunded after the
+                      payment, and the order was not packed since.
+                    - `BOX_NOT_PACKED` is the answer for a box until it is packed, and while one of
+                      its orders is `PAYING`.
+                    - `REPLACEMENT_NOT_PAID_FOR` is the answer for a replacement of bottles that
+                      were refunded since, or whose payment is disputed.
+                    - `TRACKING_NUMBER_IN_USE` needs `refuseUsedNumbers: true`. It has the `orderId`
+                      of an order for another customer or address that was sent under one of the
+                      numbers within 90 days.
+                    """)
+    @RolesAllowed("CELLAR")
+    @NoStaffDecision
+    @ProblemCodes({
+        "403 OWN_ORDER",
+        "404 ORDER_NOT_FOUND",
+        "409 ADDRESS_CHANGED",
+        "409 BOX_NOT_PACKED",
+        "409 CONTENTS_CHANGED",
+        "409 FULFILMENT_NOT_POSSIBLE",
+        "409 ORDER_ON_HOLD",
+        "409 REPLACEMENT_NOT_PAID_FOR",
+        "409 SHIPPING_STOPPED",
+        "409 TRACKING_NUMBER_IN_USE",
+        "409 WRONG_STATUS"
+    })
     @PostMapping("/api/orders/{id}/shipment")
     OrderView ship(@PathVariable UUID id, @Valid @RequestBody NewShipment body) {
         var shipment = carriers.shipment(body.carrier().strip(), body.numbers());
@@ -261,19 +446,50 @@ class FulfilmentController {
         }
     }
 
-    @Operation(summary = "Withdraw a shipment that did not leave")
+    @Operation(
+            summary = "Withdraw a shipment that did not leave",
+            description =
+                    """
+                    This is possible until the order is delivered or refunded. The order is
+                    `PREPARING` again.
+                    """)
+    @RolesAllowed("CELLAR")
+    @NoStaffDecision
+    @ProblemCodes({
+        "403 OWN_ORDER",
+        "404 ORDER_NOT_FOUND",
+        "409 FULFILMENT_NOT_POSSIBLE",
+        "409 WRONG_STATUS"
+    })
     @DeleteMapping("/api/orders/{id}/shipment")
     OrderView withdraw(@PathVariable UUID id) {
         return byStaff(id, it -> it.box().withdrawShipment());
     }
 
-    @Operation(summary = "Record that an order has arrived")
+    @Operation(
+            summary = "Record that an order has arrived",
+            description =
+                    """
+                    The order has to be `SHIPPING`, and becomes `DELIVERED`. Its time for
+                    withdrawals begins.
+                    """)
+    @RolesAllowed("CELLAR")
+    @NoStaffDecision
+    @ProblemCodes({"403 OWN_ORDER", "404 ORDER_NOT_FOUND", "409 WRONG_STATUS"})
     @PostMapping("/api/orders/{id}/delivery")
     OrderView deliver(@PathVariable UUID id) {
         return byStaff(id, it -> it.box().deliver());
     }
 
-    @Operation(summary = "Withdraw the delivery of an order that has not arrived")
+    @Operation(
+            summary = "Withdraw the delivery of an order that has not arrived",
+            description =
+                    """
+                    This undoes a step that was recorded by mistake. The order is `SHIPPING` again.
+                    """)
+    @RolesAllowed("CELLAR")
+    @NoStaffDecision
+    @ProblemCodes({"403 OWN_ORDER", "404 ORDER_NOT_FOUND", "409 WRONG_STATUS"})
     @DeleteMapping("/api/orders/{id}/delivery")
     OrderView withdrawDelivery(@PathVariable UUID id) {
         return byStaff(id, it -> it.box().withdrawDelivery());

@@ -8,12 +8,15 @@ import com.winemall.order.orders.core.offlinepayments.MoneyEntry;
 import com.winemall.order.orders.core.offlinepayments.MoneyEntry.Kind;
 import com.winemall.order.orders.core.offlinepayments.MoneyEntry.Means;
 import com.winemall.order.orders.core.offlinepayments.OfflinePaymentRules;
+import com.winemall.order.orders.web.NoStaffDecision;
 import com.winemall.order.orders.web.OrderView;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.StrictBody;
 import io.swagger.v3.oas.annotations.Operation;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.NotNull;
@@ -41,7 +44,15 @@ class MoneyEntryController {
         this.orders = orders;
     }
 
-    @Operation(summary = "List the orders whose money is awaited, missing or to be given back")
+    @Operation(
+            summary = "List the orders whose money is awaited, missing or to be given back",
+            description =
+                    """
+                    These orders have an offline payment, and the oldest comes first. `state` is
+                    `AWAITED` (the order is `NOTPAYED`), `MISSING` (an entry that had paid the order
+                    was withdrawn) or `SURPLUS`.
+                    """)
+    @RolesAllowed({"CELLAR", "SUPPORT", "ACCOUNTING"})
     @GetMapping("/api/direct-payments")
     PageOf<OrderView> list(
             @RequestParam OrderList.OpenMoney state,
@@ -58,7 +69,27 @@ class MoneyEntryController {
 
     /// The order is paid once its entries cover its total. Money beyond that, or for an order that
     /// has ended, is a surplus.
-    @Operation(summary = "Record money that was received or given back")
+    @Operation(
+            summary = "Record money that was received or given back",
+            description =
+                    """
+                    The client makes the UUID `id`, and the same one again has no effect. The answer
+                    has the order, after up to 5 s if it is `PAYING`. An order can have 50 entries.
+                    `AMOUNT_DIFFERS` has `expected`, and means that the amount received is not
+                    `missing` and `acceptDifference` is not true, or that more than `surplus` is
+                    given back.
+                    """)
+    @RolesAllowed({"CELLAR", "SUPPORT"})
+    @NoStaffDecision
+    @ProblemCodes({
+        "403 OWN_ORDER",
+        "404 ORDER_NOT_FOUND",
+        "409 AMOUNT_DIFFERS",
+        "409 FULFILMENT_NOT_POSSIBLE",
+        "409 NO_DIRECT_PAYMENT",
+        "409 TOO_MANY_ENTRIES",
+        "409 WRONG_STATUS"
+    })
     @PostMapping("/api/orders/{id}/money-entries")
     OrderView record(Caller caller, @PathVariable UUID id, @Valid @RequestBody NewMoneyEntry body) {
         var entry =
@@ -69,7 +100,23 @@ class MoneyEntryController {
 
     /// An order that the entry has paid is NOTPAYED again. If it has left the shop, shares a box or
     /// has a refund, it keeps its status, and is on hold until its money is recorded.
-    @Operation(summary = "Withdraw an entry of money that was a mistake")
+    @Operation(
+            summary = "Withdraw an entry of money that was a mistake",
+            description =
+                    """
+                    The entry no longer counts. A paid order that then lacks money is `NOTPAYED`
+                    again, with a new `paymentDueAt`. If it has left the shop, shares a box or has a
+                    refund, it keeps its status, and has the `hold` `UNPAID`.
+                    """)
+    @RolesAllowed({"CELLAR", "SUPPORT"})
+    @ProblemCodes({
+        "403 CONFLICT_OF_INTEREST",
+        "403 OWN_ORDER",
+        "404 MONEY_ENTRY_NOT_FOUND",
+        "404 ORDER_NOT_FOUND",
+        "409 FULFILMENT_NOT_POSSIBLE",
+        "409 WRONG_STATUS"
+    })
     @DeleteMapping("/api/orders/{id}/money-entries/{entryId}")
     OrderView withdraw(Caller caller, @PathVariable UUID id, @PathVariable UUID entryId) {
         return change(id, it -> it.withdraw(entryId, caller.name()));

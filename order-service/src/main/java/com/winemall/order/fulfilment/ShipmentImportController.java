@@ -16,6 +16,7 @@ import com.winemall.spreadsheets.FilePreview;
 import com.winemall.spreadsheets.Sheets;
 import com.winemall.starter.web.Caller;
 import io.swagger.v3.oas.annotations.Operation;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.constraints.Size;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -62,7 +63,10 @@ class ShipmentImportController {
         this.clock = clock;
     }
 
-    @Operation(summary = "Show the columns of a carrier's file")
+    @Operation(
+            summary = "Show the columns of a carrier's file",
+            description = "The call changes nothing, and answers how the file would be read.")
+    @RolesAllowed("CELLAR")
     @PostMapping(
             path = "/api/shipments/imports/columns",
             consumes = MediaType.APPLICATION_OCTET_STREAM_VALUE)
@@ -73,7 +77,21 @@ class ShipmentImportController {
     /// Importing the same file again changes nothing.
     ///
     /// @param carrier used for rows that name no carrier
-    @Operation(summary = "Import a carrier's file of tracking numbers")
+    @Operation(
+            summary = "Import a carrier's file of tracking numbers",
+            description =
+                    """
+                    The body is a file of at most 2,000 rows, with the fields `order`,
+                    `trackingNumber` and the optional `carrier`. The call ships the orders of the
+                    valid rows, with one parcel for each tracking number. `result` is `SHIPPED`,
+                    `UNCHANGED`, or the reason why the row was left out, such as `OWN_ORDER` for the
+                    caller's own order.
+
+                    A later file adds its parcels if the carrier is the same. A file never replaces
+                    a parcel, and does not repeat a shipment that was withdrawn. It leaves out a
+                    number that staff have corrected, or that belongs to another parcel.
+                    """)
+    @RolesAllowed("CELLAR")
     @PostMapping(
             path = "/api/shipments/imports",
             consumes = MediaType.APPLICATION_OCTET_STREAM_VALUE)

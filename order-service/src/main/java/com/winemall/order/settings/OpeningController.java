@@ -3,6 +3,7 @@ package com.winemall.order.settings;
 import com.winemall.order.settings.OpeningChecklist.Checklist;
 import com.winemall.starter.settings.SettingsReadModel;
 import io.swagger.v3.oas.annotations.Operation;
+import jakarta.annotation.security.RolesAllowed;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
@@ -17,7 +18,15 @@ class OpeningController {
         this.checklist = checklist;
     }
 
-    @Operation(summary = "Get what keeps the shop from opening")
+    @Operation(
+            summary = "Get what keeps the shop from opening",
+            description =
+                    """
+                    The shop cannot open for the first time while any of the `gaps` remains. Until
+                    it is open, orders, entries and allocation requests of callers who are not staff
+                    get `SHOP_NOT_OPEN`.
+                    """)
+    @RolesAllowed("ADMIN")
     @GetMapping("/api/opening")
     Checklist checklist() {
         // Another instance may have saved a change within the last second.

@@ -23,13 +23,16 @@ import com.winemall.settings.Section;
 import com.winemall.settings.ShopSettings;
 import com.winemall.settings.Vat;
 import com.winemall.starter.database.dataloss.DataLosses;
+import com.winemall.starter.security.AccessRules;
 import com.winemall.starter.settings.SettingsReadModel;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import io.swagger.v3.oas.annotations.Operation;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
 import java.time.Clock;
 import java.time.LocalDateTime;
@@ -72,7 +75,14 @@ class SettingsController {
         this.clock = clock;
     }
 
-    @Operation(summary = "Get the shop's settings")
+    @Operation(
+            summary = "Get the shop's settings",
+            description =
+                    """
+                    `settings` has all sections and a `version`, which a call that saves a section
+                    takes as `basedOn`. `proposals` has the usual values of each known country.
+                    """)
+    @RolesAllowed("ADMIN")
     @GetMapping("/api/settings")
     SettingsView find() {
         // Another instance may have saved a change within the last second.
@@ -85,32 +95,67 @@ class SettingsController {
                 CountryRules.all());
     }
 
-    @Operation(summary = "List the changes of the settings, newest first")
+    @Operation(
+            summary = "List the changes of the settings, newest first",
+            description = "Each change says who has saved which section.")
+    @RolesAllowed("ADMIN")
     @GetMapping("/api/settings/changes")
     PageOf<SettingsChange> changes(@Valid Paging paging) {
         paging.refuseAfter();
         return history.newestFirst(paging);
     }
 
-    @Operation(summary = "Open the shop, or close it to visitors")
+    @Operation(
+            summary = "Open the shop, or close it to visitors",
+            description =
+                    """
+                    The shop cannot open without the seller's particulars. While `GET /api/opening`
+                    lists a gap, the request to open for the first time gets `CHECKLIST_INCOMPLETE`
+                    with `gaps`. `value` is the whole section, and `basedOn` is the `version` that
+                    was read.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes({"409 CHECKLIST_INCOMPLETE", "409 SELLER_INCOMPLETE", "409 SETTINGS_CHANGED"})
     @PutMapping("/api/settings/opening")
     SettingsView saveOpening(Caller caller, @Valid @RequestBody Edit<OpeningForm> edit) {
         return save(caller, edit, SectionName.OPENING, edit.value().section());
     }
 
-    @Operation(summary = "Save the shop's name, logo, colour and first page")
+    @Operation(
+            summary = "Save the shop's name, logo, colour and first page",
+            description =
+                    """
+                    `logo` and `picture` are names from `POST /api/settings/pictures`. `value` is
+                    the whole section, and `basedOn` is the `version` that was read.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes("409 SETTINGS_CHANGED")
     @PutMapping("/api/settings/look")
     SettingsView saveLook(Caller caller, @Valid @RequestBody Edit<LookForm> edit) {
         return save(caller, edit, SectionName.LOOK, edit.value().section());
     }
 
-    @Operation(summary = "Save the seller's particulars")
+    @Operation(
+            summary = "Save the seller's particulars",
+            description =
+                    "`value` is the whole section, and `basedOn` is the `version` that was read.")
+    @RolesAllowed("ADMIN")
+    @ProblemCodes({"409 SELLER_INCOMPLETE", "409 SETTINGS_CHANGED"})
     @PutMapping("/api/settings/merchant")
     SettingsView saveMerchant(Caller caller, @Valid @RequestBody Edit<MerchantForm> edit) {
         return save(caller, edit, SectionName.MERCHANT, edit.value().section());
     }
 
-    @Operation(summary = "Save the country, the time zone and the currency")
+    @Operation(
+            summary = "Save the country, the time zone and the currency",
+            description =
+                    """
+                    The call also takes a `vatPercent`. The currency and the time zone cannot change
+                    once an order exists. `value` is the whole section, and `basedOn` is the
+                    `version` that was read.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes({"409 REGION_FIXED", "409 SELLER_INCOMPLETE", "409 SETTINGS_CHANGED"})
     @PutMapping("/api/settings/region")
     SettingsView saveRegion(Caller caller, @Valid @RequestBody Edit<RegionForm> edit) {
         Map<SectionName, Section> sections = new EnumMap<>(SectionName.class);
@@ -122,19 +167,54 @@ class SettingsController {
         return find();
     }
 
-    @Operation(summary = "Save the languages of pages and mails")
+    @Operation(
+            summary = "Save the languages of pages and mails",
+            description =
+                    """
+                    The main language is the first of `offered`. A member whose `locale` is not
+                    among them gets mails and timelines in the main language. `value` is the whole
+                    section, and `basedOn` is the `version` that was read.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes("409 SETTINGS_CHANGED")
     @PutMapping("/api/settings/languages")
     SettingsView saveLanguages(Caller caller, @Valid @RequestBody Edit<LanguagesForm> edit) {
         return save(caller, edit, SectionName.LANGUAGES, edit.value().section());
     }
 
-    @Operation(summary = "Save the cost and the countries of delivery")
+    @Operation(
+            summary = "Save the cost and the countries of delivery",
+            description =
+                    """
+                    If there are `zones`, at most 30, they apply instead of `cost`, `freeFrom` and
+                    `countries`. Empty `countries` mean all. `postalCodes` are up to 200 beginnings
+                    (`63`) or ranges (`63000..63644`) in one country. `prices` are those of 1 to 12
+                    ever larger parcels of `upTo` bottles, and the last may be for any number. The
+                    answer is 400 for an entry with which no code of that country can begin, and for
+                    zones that overlap unless one is narrower.
+
+                    `value` is the whole section, and `basedOn` is the `version` that was read.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes("409 SETTINGS_CHANGED")
     @PutMapping("/api/settings/delivery")
     SettingsView saveDelivery(Caller caller, @Valid @RequestBody Edit<DeliveryForm> edit) {
         return save(caller, edit, SectionName.DELIVERY, edit.value().section());
     }
 
-    @Operation(summary = "Save the stores and their hours")
+    @Operation(
+            summary = "Save the stores and their hours",
+            description =
+                    """
+                    A store's new address is mailed to the customers who are still to come there. A
+                    removed store stays in `removedStores`, and cannot be removed while unfinished
+                    orders name it. Turning pick-up off gets `NO_WAY_TO_PAY` if it would take away
+                    the last payment method that works for all customers.
+
+                    `value` is the whole section, and `basedOn` is the `version` that was read.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes({"409 NO_WAY_TO_PAY", "409 SETTINGS_CHANGED", "409 STORE_IN_USE"})
     @PutMapping("/api/settings/pickup")
     SettingsView savePickup(Caller caller, @Valid @RequestBody Edit<PickupForm> edit) {
         saving.handle(
@@ -145,19 +225,46 @@ class SettingsController {
         return find();
     }
 
-    @Operation(summary = "Save the VAT rate")
+    @Operation(
+            summary = "Save the VAT rate",
+            description =
+                    "`value` is the whole section, and `basedOn` is the `version` that was read.")
+    @RolesAllowed("ADMIN")
+    @ProblemCodes("409 SETTINGS_CHANGED")
     @PutMapping("/api/settings/vat")
     SettingsView saveVat(Caller caller, @Valid @RequestBody Edit<VatForm> edit) {
         return save(caller, edit, SectionName.VAT, edit.value().section());
     }
 
-    @Operation(summary = "Save the times to pay")
+    @Operation(
+            summary = "Save the times to pay",
+            description =
+                    "`value` is the whole section, and `basedOn` is the `version` that was read.")
+    @RolesAllowed("ADMIN")
+    @ProblemCodes("409 SETTINGS_CHANGED")
     @PutMapping("/api/settings/times-to-pay")
     SettingsView saveTimesToPay(Caller caller, @Valid @RequestBody Edit<TimesToPayForm> edit) {
         return save(caller, edit, SectionName.TIMES_TO_PAY, edit.value().section());
     }
 
-    @Operation(summary = "Save the payment methods")
+    @Operation(
+            summary = "Save the payment methods",
+            description =
+                    """
+                    At least one payment method has no `groupIds`, and one has to work for all
+                    customers. The times are from `PT1M` to `P14D`. `TRANSFER` needs an account;
+                    without `account`, the earlier one stays. A `number` that begins with two
+                    letters and two digits has to be a valid IBAN. Another account needs a login of
+                    the last five minutes.
+
+                    `value` is the whole section, and `basedOn` is the `version` that was read.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes({
+        "401 INSUFFICIENT_USER_AUTHENTICATION",
+        "409 NO_WAY_TO_PAY",
+        "409 SETTINGS_CHANGED"
+    })
     @PutMapping("/api/settings/ways-to-pay")
     SettingsView saveWaysToPay(Caller caller, @Valid @RequestBody Edit<WaysToPayForm> edit) {
         saving.handle(
@@ -168,19 +275,37 @@ class SettingsController {
         return find();
     }
 
-    @Operation(summary = "Save the limits of unpaid and reserved orders")
+    @Operation(
+            summary = "Save the limits of unpaid and reserved orders",
+            description =
+                    "`value` is the whole section, and `basedOn` is the `version` that was read.")
+    @RolesAllowed("ADMIN")
+    @ProblemCodes("409 SETTINGS_CHANGED")
     @PutMapping("/api/settings/limits")
     SettingsView saveLimits(Caller caller, @Valid @RequestBody Edit<LimitsForm> edit) {
         return save(caller, edit, SectionName.LIMITS, edit.value().section());
     }
 
-    @Operation(summary = "Save what needs a proof of age")
+    @Operation(
+            summary = "Save what needs a proof of age",
+            description =
+                    "`value` is the whole section, and `basedOn` is the `version` that was read.")
+    @RolesAllowed("ADMIN")
+    @ProblemCodes("409 SETTINGS_CHANGED")
     @PutMapping("/api/settings/age")
     SettingsView saveAge(Caller caller, @Valid @RequestBody Edit<AgeForm> edit) {
         return save(caller, edit, SectionName.AGE, edit.value().section());
     }
 
-    @Operation(summary = "Publish a new version of the terms of sale")
+    @Operation(
+            summary = "Publish a new version of the terms of sale",
+            description =
+                    """
+                    A new wording becomes a new version, such as `2026-12-20.1`. `value` is the
+                    whole section, and `basedOn` is the `version` that was read.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes("409 SETTINGS_CHANGED")
     @PutMapping("/api/settings/terms")
     SettingsView publishTerms(Caller caller, @Valid @RequestBody Edit<LegalTextForm> edit) {
         saving.handle(
@@ -194,7 +319,15 @@ class SettingsController {
         return find();
     }
 
-    @Operation(summary = "Publish a new version of the privacy policy")
+    @Operation(
+            summary = "Publish a new version of the privacy policy",
+            description =
+                    """
+                    A new wording becomes a new version, such as `2026-12-20.1`. `value` is the
+                    whole section, and `basedOn` is the `version` that was read.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes("409 SETTINGS_CHANGED")
     @PutMapping("/api/settings/privacy")
     SettingsView publishPrivacy(Caller caller, @Valid @RequestBody Edit<LegalTextForm> edit) {
         saving.handle(
@@ -209,6 +342,7 @@ class SettingsController {
     }
 
     /// Gateways read earlier versions here. The path has no route from outside.
+    @RolesAllowed(AccessRules.SERVICE)
     @GetMapping("/shop-texts/{section}/{version}")
     LocalizedText text(@PathVariable SectionName section, @PathVariable String version) {
         return history.text(section, version)

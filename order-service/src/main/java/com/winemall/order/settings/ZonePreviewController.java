@@ -6,6 +6,7 @@ import com.winemall.settings.PostalCodeRange;
 import com.winemall.settings.Tariff;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
@@ -23,7 +24,16 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class ZonePreviewController {
 
-    @Operation(summary = "Check the places of delivery zones, and find the zone of a postal code")
+    @Operation(
+            summary = "Check the places of delivery zones, and find the zone of a postal code",
+            description =
+                    """
+                    Nothing is saved. An entry without `range` is not understood. `level` is
+                    `PREFIX`, or the British `AREA`, `DISTRICT` or `SECTOR`. `conflictsWith` is the
+                    index of a zone that overlaps this one while neither is narrower, and
+                    `place.zone` is the index of the zone of `place`.
+                    """)
+    @RolesAllowed("ADMIN")
     @PostMapping("/api/settings/delivery/previews")
     ZonesPreview previewZones(@Valid @RequestBody ZoneDrafts body) {
         List<DeliveryZone> zones = new ArrayList<>();

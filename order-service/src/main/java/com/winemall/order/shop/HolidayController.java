@@ -6,8 +6,9 @@ import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.TextForm;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
-import io.swagger.v3.oas.annotations.security.SecurityRequirements;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.annotation.security.PermitAll;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.NotNull;
@@ -48,8 +49,15 @@ class HolidayController {
     }
 
     /// Whether the shop is closed, or when it will be.
-    @Operation(summary = "Get the present or next holidays")
-    @SecurityRequirements
+    @Operation(
+            summary = "Get the present or next holidays",
+            description =
+                    """
+                    While `closed` is true, new orders, entries, allocation requests and grants get
+                    `SHOP_CLOSED` with `until` and `message`. A repeated request for an earlier
+                    order still gets its stored answer. Closed days move the deadlines of customers.
+                    """)
+    @PermitAll
     @GetMapping
     HolidayView find() {
         return holidays.notOver()
@@ -58,7 +66,10 @@ class HolidayController {
     }
 
     /// Replaces the holiday that was set before.
-    @Operation(summary = "Close the shop for holidays")
+    @Operation(
+            summary = "Close the shop for holidays",
+            description = "Without `from`, the holidays begin now. `until` must be within a year.")
+    @RolesAllowed("ADMIN")
     @PutMapping
     HolidayView set(Caller caller, @Valid @RequestBody NewHoliday body) {
         var now = clock.instant();
@@ -81,7 +92,10 @@ class HolidayController {
     }
 
     /// Opens the shop at once, or calls a planned holiday off.
-    @Operation(summary = "End the shop's holidays")
+    @Operation(
+            summary = "End the shop's holidays",
+            description = "The shop takes orders again at once.")
+    @RolesAllowed("ADMIN")
     @DeleteMapping
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void remove(Caller caller) {

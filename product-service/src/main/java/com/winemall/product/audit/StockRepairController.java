@@ -7,6 +7,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.product.stock.RestoreStockHandler;
+import jakarta.annotation.security.RolesAllowed;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,7 @@ class StockRepairController implements StockRepairApi {
         this.jdbc = jdbc;
     }
 
+    @RolesAllowed("ADMIN")
     @Override
     public OrderTrace trace(UUID id) {
         var customer =
@@ -46,6 +48,7 @@ class StockRepairController implements StockRepairApi {
         return new OrderTrace(customer.orElse(null), lines, null);
     }
 
+    @RolesAllowed("ADMIN")
     @Override
     public List<UUID> buyers(UUID id, @Nullable UUID saleId) {
         return jdbc.sql(
@@ -63,6 +66,7 @@ class StockRepairController implements StockRepairApi {
                 .list();
     }
 
+    @RolesAllowed("ADMIN")
     @Override
     public RestoreStock.Outcome restore(RestoreStock command, boolean preview) {
         return handler.handle(command, preview);

@@ -3,10 +3,12 @@ package com.winemall.product.catalogue;
 import com.winemall.contracts.ProductId;
 import com.winemall.product.ProductProblem;
 import com.winemall.starter.web.CommonProblem;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.pictures.Photo;
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.security.SecurityRequirements;
+import jakarta.annotation.security.PermitAll;
+import jakarta.annotation.security.RolesAllowed;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -50,7 +52,16 @@ class PhotoController {
         this.transaction = transaction;
     }
 
-    @Operation(summary = "Upload or replace the first photo of a wine")
+    @Operation(
+            summary = "Upload or replace the first photo of a wine",
+            description =
+                    """
+                    The body is a JPEG or PNG file of at most 4 million pixels. It is published
+                    without its metadata at the address in the wine's `photo`. Each new photo gets a
+                    new address.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes({"404 PRODUCT_NOT_FOUND", "422 UNREADABLE_PHOTO"})
     @PutMapping(path = "/photo", consumes = "image/*")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void replace(@PathVariable UUID id, @RequestBody byte[] file) {
@@ -66,7 +77,10 @@ class PhotoController {
                                 .toList());
     }
 
-    @Operation(summary = "Remove the first photo of a wine")
+    @Operation(
+            summary = "Remove the first photo of a wine",
+            description = "The second of the wine's `photos` takes its place.")
+    @RolesAllowed("ADMIN")
     @DeleteMapping("/photo")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void remove(@PathVariable UUID id) {
@@ -79,7 +93,16 @@ class PhotoController {
     }
 
     /// A photo that the wine has already is not added again, so the request can be repeated.
-    @Operation(summary = "Add a photo to those of a wine")
+    @Operation(
+            summary = "Add a photo to those of a wine",
+            description =
+                    """
+                    The body is a JPEG or PNG file of at most 4 million pixels. It is added at the
+                    end of the wine's `photos`, unless the wine has it already. A wine can have 8
+                    photos.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes({"404 PRODUCT_NOT_FOUND", "409 TOO_MANY_PHOTOS", "422 UNREADABLE_PHOTO"})
     @PostMapping(path = "/photos", consumes = "image/*")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void add(@PathVariable UUID id, @RequestBody byte[] file) {
@@ -100,7 +123,11 @@ class PhotoController {
                 });
     }
 
-    @Operation(summary = "Make a photo the first one of its wine")
+    @Operation(
+            summary = "Make a photo the first one of its wine",
+            description = "The photo moves to the front of `photos`.")
+    @RolesAllowed("ADMIN")
+    @ProblemCodes({"404 NOT_FOUND", "404 PRODUCT_NOT_FOUND"})
     @PostMapping("/photo/{hash}/first")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void putFirst(@PathVariable UUID id, @PathVariable String hash) {
@@ -116,7 +143,9 @@ class PhotoController {
                 });
     }
 
-    @Operation(summary = "Remove a photo of a wine")
+    @Operation(summary = "Remove a photo of a wine", description = "The call can be repeated.")
+    @RolesAllowed("ADMIN")
+    @ProblemCodes("404 PRODUCT_NOT_FOUND")
     @DeleteMapping("/photo/{hash}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void removeOne(@PathVariable UUID id, @PathVariable String hash) {
@@ -129,8 +158,15 @@ class PhotoController {
     }
 
     /// @param hash of the photo, as in the product's `photos`
-    @Operation(summary = "Get a photo of a wine")
-    @SecurityRequirements
+    @Operation(
+            summary = "Get a photo of a wine",
+            description =
+                    """
+                    A wine's `photo` and `photos` have these addresses. Each new photo gets a new
+                    address, so the answer can be cached.
+                    """)
+    @PermitAll
+    @ProblemCodes("404 NOT_FOUND")
     @GetMapping(
             path = "/photo/{hash}",
             produces = {MediaType.IMAGE_JPEG_VALUE, MediaType.IMAGE_PNG_VALUE})

@@ -13,6 +13,7 @@ import com.winemall.settings.SharedRead;
 import com.winemall.starter.IdGenerator;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.InvalidField;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.idempotency.Idempotency;
 import com.winemall.starter.web.idempotency.TakesIdempotencyKey;
@@ -20,7 +21,8 @@ import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
-import io.swagger.v3.oas.annotations.security.SecurityRequirements;
+import jakarta.annotation.security.PermitAll;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
 import jakarta.validation.Validator;
@@ -101,8 +103,40 @@ class ProductController {
         this.changedFields = fields.strict();
     }
 
-    @Operation(summary = "Get a wine")
-    @SecurityRequirements
+    @Operation(
+            summary = "Get a wine",
+            description =
+                    """
+                    A draft is not found, unless staff ask, or it is or was in a sale event, or is
+                    in an open or paid order. A wine that is not published is left out of lists,
+                    choices, suggestions and countries, and is treated like one that is off sale: it
+                    has `forSale: false` and `available: 0`. The `forSale` that was last sent
+                    applies again when it is published.
+
+                    - `price` and the stock refer to a pack of `packSize` bottles, each of
+                      `bottleMl` millilitres.
+                    - While a wine has backorders, `available` counts only the bottles that were
+                      free when the first of them was placed. Bottles that become free later go to
+                      the backorders.
+                    - For 20 days after a price cut, `priceBefore` is the lowest price of the 20
+                      days before the cut. It is null unless at least one of the prices in those 20
+                      days applied for a whole day while the wine was on sale.
+                    - `title` names a wine wherever the shop shows it: producer, name, vintage, and
+                      the size unless that is one bottle of 750 ml. Words that producer and name
+                      share are not repeated. `titleKo` is the same for Korean readers. Both follow
+                      from the other fields, and cannot be set.
+                    - `country`, `region` and `grapes` are returned as they were entered.
+                      `localized.en` and `localized.ko` have their translations, the translated
+                      `pairings`, and in `critics` the name of each score's critic. A name that is
+                      not among the terms is not translated.
+                    - A shop with a further language has the same fields for it, such as `nameJa`,
+                      `titleJa`, `localized.ja`, and `ja` in terms and choices. The lines of its
+                      orders have `nameJa`, too, if the wine is translated.
+
+                    `POST /api/products` describes the other fields.
+                    """)
+    @PermitAll
+    @ProblemCodes("404 PRODUCT_NOT_FOUND")
     @GetMapping("/{id}")
     Product one(@PathVariable UUID id, @Nullable Caller caller, HttpServletRequest request) {
         var product = found(new ProductId(id));
@@ -116,13 +150,45 @@ class ProductController {
         return product;
     }
 
-    @Operation(summary = "Count the free units of wines, also of those that are not for sale")
+    @Operation(
+            summary = "Count the free units of wines, also of those that are not for sale",
+            description =
+                    """
+                    For up to 100 wines, the answer has the units that a new order could have if the
+                    wine were for sale. Unknown ids are left out.
+                    """)
+    @RolesAllowed("CELLAR")
     @GetMapping("/stock/unclaimed")
     List<ProductQueries.UnclaimedUnits> unclaimed(@Valid CountedWines wines) {
         return queries.unclaimed(wines.ids(), clock.instant());
     }
 
-    @Operation(summary = "Add a wine")
+    @Operation(
+            summary = "Add a wine",
+            description =
+                    """
+                    With `forSale: false`, the wine takes no orders yet. By default `status` is
+                    `PUBLISHED`, and `featured` is false.
+
+                    - `price` and the stock refer to a pack of `packSize` bottles (1 by default),
+                      each of `bottleMl` millilitres (750 by default). `nonVintage` marks a blend of
+                      several years.
+                    - `sku` is the merchant's own number, and must be unique. `lwin` has 7, 11, 16
+                      or 18 digits, which must agree with the wine's other fields. `barcode` has 8,
+                      12, 13 or 14 digits with a right check digit, and several wines may have the
+                      same one.
+                    - `abv`, `region` and `grapes` are optional. A wine without them has `null`,
+                      `""` and `[]`.
+                    - `country`, `region` (with commas between its parts), `grapes` and up to 20
+                      foods in `pairings` can be entered in either language. `nameKo`, `producerKo`,
+                      `descriptionKo` and the other fields that end in `Ko` are optional Korean
+                      texts.
+                    - `tastingNote` says how the wine looks, smells and tastes. `scores` has up to
+                      10 scores, whose `outOf` is 100 by default.
+                    - `allergens` and `ingredients` are optional texts. `energyKj`, `energyKcal`,
+                      `carbohydrate` and `sugars` are per 100 ml, the last two in grams.
+                    """)
+    @RolesAllowed("ADMIN")
     @PostMapping
     @TakesIdempotencyKey
     @io.swagger.v3.oas.annotations.parameters.RequestBody(
@@ -145,7 +211,26 @@ class ProductController {
         return ResponseEntity.created(URI.create("/api/products/" + id)).body(found(id));
     }
 
-    @Operation(summary = "Change a wine")
+    @Operation(
+            summary = "Change a wine",
+            description =
+                    """
+                    Fields that are left out keep their values, and a list is replaced as a whole.
+                    `null`, `""` and `[]` remove `abv`, `region` and `grapes`, and
+                    `priceBefore: null` ends the display of a price cut. A new barcode needs a right
+                    check digit.
+
+                    With `forSale: false`, new orders are refused at once, except those of sale
+                    events. Existing orders continue, and `openOrders` has the ids of those that are
+                    unpaid, backordered or not yet sent.
+
+                    While the wine is in a sale event or in an order, even one that was sent, a
+                    change of its vintage, `bottleMl` or `packSize` gets
+                    `PRODUCT_OFFERED_OR_ORDERED` with those `fields`. A missing year can always be
+                    entered.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes({"404 PRODUCT_NOT_FOUND", "409 PRODUCT_OFFERED_OR_ORDERED"})
     @PatchMapping("/{id}")
     @io.swagger.v3.oas.annotations.parameters.RequestBody(
             required = true,
@@ -161,7 +246,16 @@ class ProductController {
                 change.concernsOrders() && !product.forSale() ? openOrders.all(productId) : null);
     }
 
-    @Operation(summary = "Make the same change to many wines")
+    @Operation(
+            summary = "Make the same change to many wines",
+            description =
+                    """
+                    `change` is a body of `PATCH /api/products/{id}`, and applies to at most 200
+                    wines. If one of them is unknown or cannot be changed, no wine changes. Searches
+                    with `q` use changed texts after some seconds.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes({"404 PRODUCT_NOT_FOUND", "409 PRODUCT_OFFERED_OR_ORDERED"})
     @PatchMapping
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void changeAll(@Valid @RequestBody ProductsChange body) {
@@ -204,7 +298,21 @@ class ProductController {
         }
     }
 
-    @Operation(summary = "Delete a wine that was never ordered")
+    @Operation(
+            summary = "Delete a wine that was never ordered",
+            description =
+                    """
+                    The wine is deleted with its stock and ledger. It must not be in a sale event,
+                    and `PRODUCT_AT_FACTORY` means that it was requested from the supplier or
+                    delivered by it.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes({
+        "404 PRODUCT_NOT_FOUND",
+        "409 PRODUCT_AT_FACTORY",
+        "409 PRODUCT_IN_EVENT",
+        "409 PRODUCT_ORDERED"
+    })
     @DeleteMapping("/{id}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void delete(@PathVariable UUID id) {

@@ -2,6 +2,7 @@ package com.winemall.product.catalogue;
 
 import com.winemall.starter.clients.api.SkuApi;
 import io.swagger.v3.oas.annotations.Operation;
+import jakarta.annotation.security.RolesAllowed;
 import java.util.List;
 import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -17,7 +18,14 @@ class SkuLookupController implements SkuApi {
         this.jdbc = jdbc;
     }
 
-    @Operation(summary = "Look up the merchant's own numbers of wines")
+    @Operation(
+            summary = "Look up the merchant's own numbers of wines",
+            description =
+                    """
+                    The answer has those of the requested wines that have an SKU. A request can name
+                    at most 1,000 wines.
+                    """)
+    @RolesAllowed({"CELLAR", "SUPPORT", "ACCOUNTING"})
     @Override
     public List<WineSku> skus(SkuLookup body) {
         return jdbc.sql(

@@ -2,6 +2,8 @@ package com.winemall.product.catalogue;
 
 import com.winemall.contracts.ProductId;
 import com.winemall.starter.clients.api.StockLookupApi;
+import com.winemall.starter.security.AccessRules;
+import jakarta.annotation.security.RolesAllowed;
 import java.time.Clock;
 import java.util.List;
 import java.util.UUID;
@@ -20,11 +22,13 @@ class StockLookupController implements StockLookupApi {
         this.clock = clock;
     }
 
+    @RolesAllowed(AccessRules.SERVICE)
     @Override
     public UnclaimedUnits unclaimed(UUID id) {
         return queries.unclaimed(new ProductId(id), clock.instant());
     }
 
+    @RolesAllowed(AccessRules.SERVICE)
     @Override
     public List<WineStock> levels() {
         return queries.levels(clock.instant());

@@ -4,6 +4,8 @@ import com.winemall.contracts.ProductId;
 import com.winemall.product.ProductProblem;
 import com.winemall.starter.clients.api.WineLookup;
 import com.winemall.starter.clients.api.WineLookupApi;
+import com.winemall.starter.security.AccessRules;
+import jakarta.annotation.security.RolesAllowed;
 import java.time.Clock;
 import java.util.UUID;
 import org.springframework.web.bind.annotation.RestController;
@@ -21,6 +23,7 @@ class WineLookupController implements WineLookupApi {
         this.clock = clock;
     }
 
+    @RolesAllowed(AccessRules.SERVICE)
     @Override
     public WineLookup one(UUID id) {
         var product =

@@ -7,6 +7,7 @@ import com.winemall.spreadsheets.FilePreview;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.KnownParameters;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.idempotency.Idempotency;
 import com.winemall.starter.web.idempotency.TakesIdempotencyKey;
@@ -14,6 +15,7 @@ import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
 import java.net.URI;
@@ -61,13 +63,59 @@ class ImportController {
         this.idempotency = idempotency;
     }
 
-    @Operation(summary = "Show the columns of a list of wines")
+    @Operation(
+            summary = "Show the columns of a list of wines",
+            description =
+                    """
+                    The call changes nothing, and answers how the file would be read. It lists all
+                    fields that a list of wines can have.
+                    """)
+    @RolesAllowed("ADMIN")
     @PostMapping(path = "/columns", consumes = FILE)
     FilePreview columns(ColumnChoice choice, @RequestBody byte[] file) {
         return choices.preview(WineListLayout.LAYOUT, WineLists.sheet(file), choice);
     }
 
-    @Operation(summary = "Show what the import of a list of wines would do")
+    @Operation(
+            summary = "Show what the import of a list of wines would do",
+            description =
+                    """
+                    The call changes nothing. `withoutSize` counts the new wines for which 750 ml is
+                    assumed. `examples` has the first 100 new wines and the first 1,000 changed
+                    ones.
+
+                    The body is a file. Its fields are the columns of the shop's own file, with
+                    `shopId` for `id`, and some that only complete another field, such as
+                    `subregion`. It needs a column for `name`, `shopId`, `sku`, `barcode` or `lwin`.
+                    Columns are also guessed from their values, and each attribute of a WooCommerce
+                    export gets a column after the file's last. `docs/merchant/wines.md` says how
+                    values are read, and how a row is matched to a wine.
+
+                    The parameters `producer`, `type`, `country`, `bottleMl`, `price` (in minor
+                    units), `initialStock` and `forSale` give a value to the new wines whose row has
+                    none. `priceFactor` multiplies the file's prices. Unknown parameters are
+                    refused. Prices in a file are in major units: `22.99`. They are in minor units
+                    if their column has exactly the title `price` and the file has the shop's ids or
+                    the column `nonVintage`, as the shop's own file does.
+
+                    Each column has one of the `readings`, with numbers as the shop's own file has
+                    them. A question without `answer` is open, and its `rows` are left out. A field
+                    lists at most 150 questions, the open ones first. The parameter
+                    `answers=id:value,id:value` answers questions or changes their answers, and a
+                    job remembers them for files with the same titles. An answer that is not among
+                    the `options` gets 400. These are the kinds of question:
+
+                    - `DECIMAL_MARK`: `POINT` or `COMMA`.
+                    - `UNIT`: `ML`, `CL` or `L` for sizes, `MAJOR` or `MINOR` for prices, and
+                      `PERCENT` or `FRACTION` for alcohol.
+                    - `PRICE_PER`: `CASE` sells the case that a row names at the row's price, and
+                      `BOTTLE` sells single bottles at that price.
+                    - `WORD`: a value of the field, `NONE` if the `word` says nothing about it, or
+                      `SKIP` to leave its rows out.
+
+                    `GET /api/products/imports/jobs/{id}/remarks` explains the remarks.
+                    """)
+    @RolesAllowed("ADMIN")
     @PostMapping(path = "/preview", consumes = FILE)
     ImportPreview preview(
             HttpServletRequest request,
@@ -80,7 +128,17 @@ class ImportController {
         return ImportPreview.of(importing.plan(list), list);
     }
 
-    @Operation(summary = "Start the import of a list of wines")
+    @Operation(
+            summary = "Start the import of a list of wines",
+            description =
+                    """
+                    The call takes the file and the parameters of
+                    `POST /api/products/imports/preview`. The rows without faults are stored in the
+                    background, and only one import runs at a time. With `asDrafts=true`, the new
+                    wines that would be published are held back as drafts, which `drafts` counts.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes("409 IMPORT_RUNNING")
     @PostMapping(path = "/jobs", consumes = FILE)
     @TakesIdempotencyKey
     @ApiResponse(
@@ -112,32 +170,99 @@ class ImportController {
                 });
     }
 
-    @Operation(summary = "List the latest imports of wines")
+    @Operation(
+            summary = "List the latest imports of wines",
+            description = "The answer has the latest ten imports, newest first.")
+    @RolesAllowed("ADMIN")
     @GetMapping("/jobs")
     List<ImportJob> all() {
         return jobs.all();
     }
 
-    @Operation(summary = "Get the progress of an import of wines")
+    @Operation(
+            summary = "Get the progress of an import of wines",
+            description =
+                    """
+                    `status` is `RUNNING`, `DONE` or `CANCELLED`, unless the import is being
+                    published or has been undone. `waiting` counts the rows that are not stored yet,
+                    and `endedAt` is absent while work goes on.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes("404 NOT_FOUND")
     @GetMapping("/jobs/{id}")
     ImportJob one(@PathVariable UUID id) {
         return jobs.find(id).orElseThrow(() -> notFound(id));
     }
 
-    @Operation(summary = "List the rows of an import that have faults or warnings")
+    @Operation(
+            summary = "List the rows of an import that have faults or warnings",
+            description =
+                    """
+                    A row with a fault is left out. These codes are faults:
+
+                    - `MISSING`, `INVALID`: the cell is empty or not allowed. `message` says what is
+                      allowed.
+                    - `OTHER_CURRENCY`: the price names another currency, or has decimals in a
+                      currency without any, and there is no `priceFactor`.
+                    - `OPEN_QUESTION`: the cell has no certain reading, and its question has no
+                      answer.
+                    - `SKIPPED`: a word of the row has the answer `SKIP`, as those for beer and
+                      spirits have by default.
+                    - `LOST_LETTERS`: the cell has the replacement character U+FFFD.
+                    - `UNKNOWN_ID`, `AMBIGUOUS`, `DUPLICATE`: no wine has the id, several wines
+                      match, or an earlier row, whose number is in `value`, describes the same wine.
+                    - `OTHER_WINE`, `WINE_IN_USE`: the row would turn a wine into another one. In a
+                      row without an id, another name, producer or type is enough for that.
+                    - `CHANGED_MEANWHILE`: the wine was deleted, or its `sku` was taken, while the
+                      job ran.
+
+                    A row with only warnings is imported. These codes are warnings:
+
+                    - `UNLIKELY`, `UNKNOWN_COUNTRY`, `EXTRA_CELLS`: the row is imported as it is
+                      written.
+                    - `CHECK_DIGIT`: the barcode is imported, but its check digit is wrong.
+                    - `CONTRADICTED`: the name or another cell states another value. A variant
+                      counts before a column, and a column before the name.
+                    - `INFERRED`: no cell states the field, and `value` is assumed.
+                    - `IGNORED`: the wine is imported without the value, such as an unreadable
+                      barcode or a negative stock.
+                    - `NO_PRODUCER`: the name is also taken as the producer.
+                    - `NEW_NUMBER`: the row is another vintage or size of the wine that already has
+                      its `sku`. It is added as a new wine, whose `sku` is given in `value`.
+                    - `STOCK_KEPT`: the shop already has the wine, so the row's quantity does not
+                      change its stock.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes("404 NOT_FOUND")
     @GetMapping("/jobs/{id}/remarks")
     List<RemarkedRow> remarks(@PathVariable UUID id) {
         return jobs.remarks(id).orElseThrow(() -> notFound(id));
     }
 
-    @Operation(summary = "Stop an import of wines")
+    @Operation(
+            summary = "Stop an import of wines",
+            description =
+                    """
+                    The rows that the import has already stored are kept. An import that has ended
+                    does not change. The call also stops a publication or a reversal.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes("404 NOT_FOUND")
     @PostMapping("/jobs/{id}/cancellation")
     ImportJob cancel(@PathVariable UUID id) {
         jobs.cancel(id);
         return one(id);
     }
 
-    @Operation(summary = "Publish the wines that an import has held back as drafts")
+    @Operation(
+            summary = "Publish the wines that an import has held back as drafts",
+            description =
+                    """
+                    The import is `PUBLISHING` until its drafts are published. An undone import does
+                    not change. The answer is `IMPORT_RUNNING` during other work on any import.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes({"404 NOT_FOUND", "409 IMPORT_RUNNING"})
     @PostMapping("/jobs/{id}/publication")
     @ResponseStatus(HttpStatus.ACCEPTED)
     ImportJob publish(@PathVariable UUID id) {
@@ -147,7 +272,18 @@ class ImportController {
         return one(id);
     }
 
-    @Operation(summary = "Undo an import of wines")
+    @Operation(
+            summary = "Undo an import of wines",
+            description =
+                    """
+                    The import is `UNDOING` and then `UNDONE`. Its new wines are deleted, and each
+                    field that it has changed gets its former value, unless it was changed again
+                    since. `undone` counts the wines that are undone completely, and `kept` the
+                    others. A repeated call checks only the kept ones again. The answer is
+                    `IMPORT_RUNNING` during other work on any import.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes({"404 NOT_FOUND", "409 IMPORT_RUNNING"})
     @PostMapping("/jobs/{id}/reversal")
     @ResponseStatus(HttpStatus.ACCEPTED)
     ImportJob undo(@PathVariable UUID id) {
@@ -157,7 +293,11 @@ class ImportController {
         return one(id);
     }
 
-    @Operation(summary = "List the wines of an import that could not be undone")
+    @Operation(
+            summary = "List the wines of an import that could not be undone",
+            description = "`fields` are those that were not undone, and are empty for a new wine.")
+    @RolesAllowed("ADMIN")
+    @ProblemCodes("404 NOT_FOUND")
     @GetMapping("/jobs/{id}/kept-wines")
     List<KeptWine> kept(@PathVariable UUID id) {
         return imported.kept(one(id).id());

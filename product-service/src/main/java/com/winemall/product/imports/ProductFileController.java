@@ -5,6 +5,7 @@ import com.winemall.spreadsheets.CsvWriter;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.KnownParameters;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.idempotency.Idempotency;
 import com.winemall.starter.web.idempotency.TakesIdempotencyKey;
@@ -12,6 +13,8 @@ import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import jakarta.annotation.security.PermitAll;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Map;
 import org.springframework.http.ResponseEntity;
@@ -45,6 +48,7 @@ class ProductFileController {
     }
 
     /// Only staff can download the file, because it contains the managers' email addresses.
+    @PermitAll
     @GetMapping(produces = "text/csv")
     ResponseEntity<StreamingResponseBody> download(Caller caller) {
         if (!caller.isStaff()) {
@@ -55,7 +59,34 @@ class ProductFileController {
 
     /// @param dryRun whether to only report what would happen. A dry run stores nothing, not even
     ///   its idempotency key
-    @Operation(summary = "Import a file of wines")
+    @Operation(
+            summary = "Import a file of wines",
+            description =
+                    """
+                    The body is a file like that of `GET /api/products` with `Accept: text/csv`.
+                    This call is one transaction, so send thousands of changes to
+                    `POST /api/products/imports/jobs`. If any row is invalid, no row is stored, and
+                    the answer is 400 with the `row` and `field` of each error. `dryRun=true` stores
+                    nothing.
+
+                    The columns are recognised by their titles, and the values are read as
+                    `POST /api/products/imports/preview` describes. Prices are also in minor units
+                    if their column has only digits. Names are taken as they are, and missing values
+                    are not filled in, so a new wine needs its `producer` and `initialStock`.
+                    Pairings and scores have semicolons between them:
+                    `James Suckling 95; Jancis Robinson 17.5/20`.
+
+                    A row changes the wine that has its `id` or, failing that, its `sku`. Otherwise
+                    it changes the wine that has its barcode, its LWIN or its name and producer,
+                    together with the same vintage, bottle size and pack size. A row that matches no
+                    wine creates one. In a row without `id`, empty cells and `initialStock` do not
+                    change an existing wine, and an empty `forSale` never does. A row is invalid if
+                    it would turn a wine into another one, by changing its vintage, bottle size or
+                    pack size, or both its name and its producer. Only a row with the `id` of a wine
+                    that is neither offered nor ordered may do that.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes({"409 IMPORT_RUNNING", "409 PRODUCT_OFFERED_OR_ORDERED"})
     @PostMapping(path = "/imports", consumes = "text/csv")
     @TakesIdempotencyKey
     @ApiResponse(

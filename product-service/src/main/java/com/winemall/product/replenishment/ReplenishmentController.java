@@ -5,6 +5,7 @@ import com.winemall.product.replenishment.Replenishment.Status;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import io.swagger.v3.oas.annotations.Operation;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +22,14 @@ class ReplenishmentController {
         this.replenishments = replenishments;
     }
 
-    @Operation(summary = "List the requests to the factory")
+    @Operation(
+            summary = "List the requests to the factory",
+            description =
+                    """
+                    The newest request comes first. `attempts` counts the calls that were made to
+                    the supplier.
+                    """)
+    @RolesAllowed("CELLAR")
     @GetMapping("/api/replenishments")
     PageOf<Replenishment> list(
             @RequestParam @Nullable Status status,

@@ -8,7 +8,7 @@ import com.winemall.product.vocabulary.TermKind;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.Paging;
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.security.SecurityRequirements;
+import jakarta.annotation.security.PermitAll;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -57,8 +57,19 @@ class TermController {
         this.clock = clock;
     }
 
-    @Operation(summary = "List the choices of a filter, with the numbers of their wines")
-    @SecurityRequirements
+    @Operation(
+            summary = "List the choices of a filter, with the numbers of their wines",
+            description =
+                    """
+                    The call takes the filters of `GET /api/products`, and `of` names the filter
+                    whose choices are wanted. `wines` is the number of wines that the search finds
+                    if that filter is set to `en` or `ko`; choices without wines are left out.
+                    `find` keeps the choices that have this text in a name. `content` has the first
+                    `size` of them (20 by default, at most 100). Vintages are sorted with the
+                    youngest first, sizes with the smallest first, and all other choices with the
+                    most wines first.
+                    """)
+    @PermitAll
     @GetMapping("/facets")
     Choices facet(@Nullable Caller caller, @Valid Counted counted, @Valid ProductSearch search) {
         var selection =
@@ -71,8 +82,10 @@ class TermController {
                 Objects.requireNonNullElse(counted.size(), CHOICES_DEFAULT));
     }
 
-    @Operation(summary = "List the translated countries, regions, grapes, foods and critics")
-    @SecurityRequirements
+    @Operation(
+            summary = "List the translated countries, regions, grapes, foods and critics",
+            description = "The lists include the merchant's own terms.")
+    @PermitAll
     @GetMapping("/terms")
     Terms terms() {
         var lists = currentTerms.get();
@@ -85,8 +98,10 @@ class TermController {
     }
 
     /// The countries that the shop has wines from.
-    @Operation(summary = "List the countries that the shop has wines from")
-    @SecurityRequirements
+    @Operation(
+            summary = "List the countries that the shop has wines from",
+            description = "Only published wines count.")
+    @PermitAll
     @GetMapping("/countries")
     List<Term> countries() {
         var all = filters.select(ProductSearch.of("", false), false, null, clock.instant());
@@ -97,8 +112,14 @@ class TermController {
                 .toList();
     }
 
-    @Operation(summary = "Suggest terms and wines for the beginning of a search")
-    @SecurityRequirements
+    @Operation(
+            summary = "Suggest terms and wines for the beginning of a search",
+            description =
+                    """
+                    `terms` has up to 3 grapes, regions, countries and foods of the shop's wines
+                    that begin with `q`, and `wines` has the 5 best matches.
+                    """)
+    @PermitAll
     @GetMapping("/suggestions")
     Suggestions suggestions(@Valid Typed typed) {
         var words = SearchText.words(typed.q());

@@ -11,6 +11,7 @@ import com.winemall.starter.web.KnownParameters;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.StrictBody;
 import io.swagger.v3.oas.annotations.Operation;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
@@ -56,7 +57,16 @@ class StockUpdateController {
         this.clock = clock;
     }
 
-    @Operation(summary = "Record sales at the counter, other differences, or a count of the stock")
+    @Operation(
+            summary = "Record sales at the counter, other differences, or a count of the stock",
+            description =
+                    """
+                    A point of sale reports up to 200 lines, as `docs/integrations.md` describes.
+                    The `kind` `DIFFERENCES` needs a `reference`, and `COUNT` needs an `at` that is
+                    not in the future. `taking` says where the units of a decrease come from. A
+                    count gets 503 while order-service does not answer.
+                    """)
+    @RolesAllowed("CELLAR")
     @PostMapping
     StockUpdateResult lines(
             Caller caller,
@@ -77,13 +87,23 @@ class StockUpdateController {
         return updating.handle(new UpdateStock(body.kind(), lines, caller.name(), preview));
     }
 
-    @Operation(summary = "Show the columns of a stock file")
+    @Operation(
+            summary = "Show the columns of a stock file",
+            description = "The call changes nothing, and answers how the file would be read.")
+    @RolesAllowed("CELLAR")
     @PostMapping(path = "/files/columns", consumes = FILE)
     FilePreview columns(ColumnChoice choice, @RequestBody byte[] file) {
         return choices.preview(StockFile.LAYOUT, Sheets.read(file), choice);
     }
 
-    @Operation(summary = "Record the sales, the differences or the count of a stock file")
+    @Operation(
+            summary = "Record the sales, the differences or the count of a stock file",
+            description =
+                    """
+                    This works like `POST /api/products/stock-updates`, but the lines come from a
+                    file, which `docs/integrations.md` describes. `kind` can also be `SALES`.
+                    """)
+    @RolesAllowed("CELLAR")
     @PostMapping(path = "/files", consumes = FILE)
     StockUpdateResult file(
             Caller caller,

@@ -4,6 +4,7 @@ import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.ProblemException;
 import io.swagger.v3.oas.annotations.Operation;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -36,13 +37,27 @@ class OwnTermController {
         this.entered = entered;
     }
 
-    @Operation(summary = "List the merchant's own terms")
+    @Operation(
+            summary = "List the merchant's own terms",
+            description = "These terms add to the built-in ones, or replace them.")
+    @RolesAllowed("ADMIN")
     @GetMapping("/own")
     PageOf<OwnTerm> list(@Valid Paging paging) {
         return page(terms.reload().own(), paging);
     }
 
-    @Operation(summary = "Add a term, or change its translation")
+    @Operation(
+            summary = "Add a term, or change its translation",
+            description =
+                    """
+                    The term replaces any term, whether the merchant's or built in, that has the
+                    same kind and English name. `others` are further spellings. `under` names a
+                    listed term: the larger region, the kind of food, or the usual name of the same
+                    grape or critic. The answer is 400 if `en` or `ko` is the name of another term.
+                    Wines and filters use the term within a second, and searches with `q` use it
+                    after some seconds.
+                    """)
+    @RolesAllowed("ADMIN")
     @PutMapping("/own")
     OwnTerm save(@Valid @RequestBody NewTerm body) {
         return switch (changing.save(body)) {
@@ -54,7 +69,10 @@ class OwnTermController {
         };
     }
 
-    @Operation(summary = "Delete one of the merchant's own terms")
+    @Operation(
+            summary = "Delete one of the merchant's own terms",
+            description = "The call can be repeated.")
+    @RolesAllowed("ADMIN")
     @DeleteMapping("/own/{id}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void delete(@PathVariable UUID id) {
@@ -63,7 +81,10 @@ class OwnTermController {
     }
 
     /// The names that most wines have come first.
-    @Operation(summary = "List the names in wines that are not translated")
+    @Operation(
+            summary = "List the names in wines that are not translated",
+            description = "The most frequent name comes first.")
+    @RolesAllowed("ADMIN")
     @GetMapping("/missing")
     PageOf<MissingTerm> missing(@Valid Paging paging) {
         var lists = terms.reload();

@@ -3,6 +3,7 @@ package com.winemall.shop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.test.NeedsBackends;
+import com.winemall.test.UndeclaredProblems;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Inherited;
 import java.lang.annotation.Retention;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 @Target(ElementType.TYPE)
 @Inherited
 @NeedsBackends
-@ExtendWith(ShopTest.OneShop.class)
+@ExtendWith({UndeclaredProblems.class, ShopTest.OneShop.class})
 @DisplayNameGeneration(DisplayNameGenerator.ReplaceUnderscores.class)
 public @interface ShopTest {
 

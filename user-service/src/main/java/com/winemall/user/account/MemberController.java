@@ -4,8 +4,10 @@ import com.winemall.contracts.Language;
 import com.winemall.settings.Languages;
 import com.winemall.starter.clients.api.Profile;
 import com.winemall.starter.secret.Secret;
+import com.winemall.starter.security.AccessRules;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.idempotency.Idempotency;
 import com.winemall.starter.web.idempotency.TakesIdempotencyKey;
@@ -36,7 +38,8 @@ import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
-import io.swagger.v3.oas.annotations.security.SecurityRequirements;
+import jakarta.annotation.security.PermitAll;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
@@ -117,8 +120,22 @@ class MemberController {
     /// The password is hashed before the transaction, so that no database connection is held
     /// meanwhile. Hashing is skipped if the address is taken, which is also the case for a repeated
     /// request.
-    @Operation(summary = "Sign up")
-    @SecurityRequirements
+    @Operation(
+            summary = "Sign up",
+            description =
+                    """
+                    The password has 10 to 128 characters, and must not be easy to guess. `locale`
+                    is `ko` (the default), `en` or another language of the shop. `advertising: true`
+                    is the separate consent to advertising. A link that confirms the address is
+                    mailed.
+
+                    `EMAIL_TAKEN` has `unclaimed: true` if the address has an imported account. If
+                    the shop asks for a proof of work, `PROOF_REQUIRED` has an ALTCHA `challenge`
+                    for this address. Solve it, and send its payload as `proof`. A solution opens
+                    one account.
+                    """)
+    @PermitAll
+    @ProblemCodes({"400 PASSWORD_TOO_COMMON", "403 PROOF_REQUIRED", "409 EMAIL_TAKEN"})
     @PostMapping
     @TakesIdempotencyKey
     @ApiResponse(
@@ -159,7 +176,13 @@ class MemberController {
                 .body(member.profile());
     }
 
-    @Operation(summary = "Get the member's profile")
+    @Operation(
+            summary = "Get the member's profile",
+            description =
+                    """
+                    A member may also have `advertisingConsentAt`, and the ids of their `groups`.
+                    """)
+    @RolesAllowed("CUSTOMER")
     @GetMapping("/me")
     Profile own(Caller caller) {
         return members.findOneById(caller.id().value())
@@ -167,7 +190,14 @@ class MemberController {
                 .orElseThrow(AccountDeleted::new);
     }
 
-    @Operation(summary = "List the member's logins")
+    @Operation(
+            summary = "List the member's logins",
+            description =
+                    """
+                    The newest login comes first. `active` is false once a login was ended or has
+                    expired, and `current` marks that of the request.
+                    """)
+    @RolesAllowed("CUSTOMER")
     @GetMapping("/me/logins")
     List<LoginHistory.Login> logins(Caller caller, @AuthenticationPrincipal Jwt token) {
         var member = members.findOneById(caller.id().value()).orElseThrow(AccountDeleted::new);
@@ -177,7 +207,21 @@ class MemberController {
 
     /// This needs the password, so that an intruder's login cannot end those of the owner. It needs
     /// no code, because the app may be on the device that was lost.
-    @Operation(summary = "End one of the member's logins")
+    @Operation(
+            summary = "End one of the member's logins",
+            description =
+                    """
+                    The login's tokens stop working within a second or two. A `passwordless` member
+                    sends no password, and needs the first access token of a login through a
+                    provider, within 10 minutes.
+                    """)
+    @RolesAllowed("CUSTOMER")
+    @ProblemCodes({
+        "401 BAD_CREDENTIALS",
+        "403 FRESH_LOGIN_REQUIRED",
+        "404 NOT_FOUND",
+        "429 LOGIN_LOCKED"
+    })
     @DeleteMapping("/me/logins/{id}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void endLogin(
@@ -195,7 +239,15 @@ class MemberController {
 
     /// Members can read their own profile. Staff can read any, because they compare the name with
     /// an identity document when they hand an order over.
-    @Operation(summary = "Get a member")
+    @Operation(
+            summary = "Get a member",
+            description =
+                    """
+                    Staff can read every member, and see `unclaimed: true` on an imported account. A
+                    customer can read only their own profile.
+                    """)
+    @RolesAllowed(AccessRules.ANY_TOKEN)
+    @ProblemCodes("404 NOT_FOUND")
     @GetMapping("/{id}")
     Profile one(Caller caller, @PathVariable UUID id) {
         return members.findOneById(id)
@@ -206,7 +258,20 @@ class MemberController {
                                 CommonProblem.NOT_FOUND, "No member has the id " + id));
     }
 
-    @Operation(summary = "Change the member's name, language or password")
+    @Operation(
+            summary = "Change the member's name, language or password",
+            description =
+                    """
+                    A new password needs `currentPassword`. It ends all logins, and removes all
+                    passkeys and links to providers.
+                    """)
+    @RolesAllowed("CUSTOMER")
+    @ProblemCodes({
+        "400 PASSWORD_TOO_COMMON",
+        "401 BAD_CREDENTIALS",
+        "403 ACCOUNT_BLOCKED",
+        "429 LOGIN_LOCKED"
+    })
     @PatchMapping("/me")
     Profile update(
             Caller caller, @Valid @RequestBody UpdateProfile update, HttpServletRequest request) {
@@ -220,7 +285,21 @@ class MemberController {
         return updateProfile.handle(verified, update, update.password()).profile();
     }
 
-    @Operation(summary = "Delete the member's account")
+    @Operation(
+            summary = "Delete the member's account",
+            description =
+                    """
+                    The call needs the member's password. All access tokens, unpaid orders, places
+                    on waitlists and links to login providers end. Paid orders are refunded if they
+                    are pick-ups or have no address.
+                    """)
+    @RolesAllowed("CUSTOMER")
+    @ProblemCodes({
+        "401 BAD_CREDENTIALS",
+        "403 ACCOUNT_BLOCKED",
+        "409 LAST_ADMINISTRATOR",
+        "429 LOGIN_LOCKED"
+    })
     @DeleteMapping("/me")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void leave(Caller caller, @Valid @RequestBody Leave body, HttpServletRequest request) {

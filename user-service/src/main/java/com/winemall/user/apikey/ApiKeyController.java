@@ -5,6 +5,7 @@ import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.SecurityLog;
 import com.winemall.starter.web.StepUpRequired;
@@ -13,6 +14,7 @@ import com.winemall.tokens.Role;
 import com.winemall.user.member.PersonName;
 import com.winemall.user.secret.RandomToken;
 import io.swagger.v3.oas.annotations.Operation;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
 import java.time.Clock;
@@ -51,14 +53,27 @@ class ApiKeyController {
     }
 
     /// Newest first, including the revoked ones.
-    @Operation(summary = "List the API keys")
+    @Operation(
+            summary = "List the API keys",
+            description = "The newest key comes first. The list does not have the keys' secrets.")
+    @RolesAllowed("ADMIN")
     @GetMapping
     PageOf<ApiKey> keys(@Valid Paging paging) {
         return keys.newestFirst(paging);
     }
 
     /// It takes no `Idempotency-Key`, because the stored answer would contain the key.
-    @Operation(summary = "Create an API key")
+    @Operation(
+            summary = "Create an API key",
+            description =
+                    """
+                    The roles are one or more of `CELLAR`, `SUPPORT` and `ACCOUNTING`. `expiresAt`
+                    is within the next ten years. Only this answer has the `key`, which a program
+                    sends in place of an access token. The call needs a login of the last five
+                    minutes.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes("401 INSUFFICIENT_USER_AUTHENTICATION")
     @PostMapping
     @ResponseStatus(HttpStatus.CREATED)
     CreatedApiKey create(Caller caller, @Valid @RequestBody NewApiKey body) {
@@ -82,7 +97,11 @@ class ApiKeyController {
         return new CreatedApiKey(id, name, roles, end, key);
     }
 
-    @Operation(summary = "Revoke an API key")
+    @Operation(
+            summary = "Revoke an API key",
+            description = "The key stops working within a second or two.")
+    @RolesAllowed("ADMIN")
+    @ProblemCodes("404 NOT_FOUND")
     @DeleteMapping("/{id}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void revoke(Caller caller, @PathVariable UUID id) {

@@ -1,8 +1,10 @@
 package com.winemall.user.apikey;
 
 import com.winemall.starter.secret.Secret;
+import com.winemall.starter.security.AccessRules;
 import com.winemall.tokens.KeyExchange;
 import com.winemall.user.token.AccessTokenIssuer;
+import jakarta.annotation.security.RolesAllowed;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
@@ -19,6 +21,7 @@ class KeyExchangeController {
         this.tokens = tokens;
     }
 
+    @RolesAllowed(AccessRules.SERVICE)
     @PostMapping(KeyExchange.PATH)
     KeyExchange.Answer exchange(@RequestBody KeyExchange.Request body) {
         return new KeyExchange.Answer(

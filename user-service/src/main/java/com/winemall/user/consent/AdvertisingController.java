@@ -2,6 +2,7 @@ package com.winemall.user.consent;
 
 import com.winemall.starter.clients.api.Profile;
 import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.UserProblem;
 import com.winemall.user.member.AccountDeleted;
@@ -10,7 +11,8 @@ import com.winemall.user.member.Members;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
-import io.swagger.v3.oas.annotations.security.SecurityRequirements;
+import jakarta.annotation.security.PermitAll;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
 import java.net.URI;
@@ -41,7 +43,16 @@ class AdvertisingController {
         this.consents = consents;
     }
 
-    @Operation(summary = "Give or withdraw the consent to advertising")
+    @Operation(
+            summary = "Give or withdraw the consent to advertising",
+            description =
+                    """
+                    A consent counts once the member's address is confirmed. Each change is
+                    confirmed by a mail. A member whom the age check has found to be a minor gets
+                    `UNDER_AGE` for a consent, until the check is passed.
+                    """)
+    @RolesAllowed("CUSTOMER")
+    @ProblemCodes("403 UNDER_AGE")
     @PutMapping("/api/users/me/advertising")
     @Transactional
     Profile decideOnAdvertising(Caller caller, @Valid @RequestBody AdvertisingWish body) {
@@ -51,8 +62,14 @@ class AdvertisingController {
     }
 
     /// Only leads to a page that asks, because virus scanners open the links in mails.
-    @Operation(summary = "Go to the page that offers to end advertising")
-    @SecurityRequirements
+    @Operation(
+            summary = "Go to the page that offers to end advertising",
+            description =
+                    """
+                    The call changes nothing, and answers 303 to a page that asks for confirmation.
+                    """)
+    @PermitAll
+    @ProblemCodes("400 INVALID_LINK")
     @GetMapping(UNSUBSCRIBE)
     @ApiResponse(responseCode = "303", content = @Content)
     ResponseEntity<Void> askToEndAdvertising(
@@ -66,8 +83,16 @@ class AdvertisingController {
     /// changes nothing.
     ///
     /// @throws ProblemException `INVALID_LINK`
-    @Operation(summary = "End advertising by the link in a mail")
-    @SecurityRequirements
+    @Operation(
+            summary = "End advertising by the link in a mail",
+            description =
+                    """
+                    This is the one-click unsubscribe of RFC 8058. Its body is ignored, pages of any
+                    origin may send it, and it can be repeated. The link does not expire, but gets
+                    `INVALID_LINK` after the account was deleted.
+                    """)
+    @PermitAll
+    @ProblemCodes("400 INVALID_LINK")
     @PostMapping(UNSUBSCRIBE)
     @ResponseStatus(HttpStatus.NO_CONTENT)
     @Transactional

@@ -2,6 +2,7 @@ package com.winemall.user.directory;
 
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.RetryLater;
 import com.winemall.starter.web.SecurityLog;
@@ -22,6 +23,7 @@ import com.winemall.user.member.Members;
 import com.winemall.user.session.Revocations;
 import com.winemall.user.session.Sessions;
 import io.swagger.v3.oas.annotations.Operation;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.NotNull;
@@ -83,19 +85,38 @@ class CustomerRecordController {
     }
 
     /// A member's right of access includes what the merchant has noted about them.
-    @Operation(summary = "Get what the merchant keeps about the member")
+    @Operation(
+            summary = "Get what the merchant keeps about the member",
+            description =
+                    """
+                    The record has the names of the groups, and the decisions about advertising with
+                    the latest first.
+                    """)
+    @RolesAllowed("CUSTOMER")
     @GetMapping("/me/record")
     CustomerRecord ownRecord(Caller caller) {
         return recordOf(members.findOneById(caller.id().value()).orElseThrow(AccountDeleted::new));
     }
 
-    @Operation(summary = "Get what the merchant keeps about a customer")
+    @Operation(
+            summary = "Get what the merchant keeps about a customer",
+            description =
+                    """
+                    The record has the names of the groups, and the decisions about advertising with
+                    the latest first.
+                    """)
+    @RolesAllowed("SUPPORT")
+    @ProblemCodes("404 NOT_FOUND")
     @GetMapping("/{id}/record")
     CustomerRecord customerRecord(@PathVariable UUID id) {
         return recordOf(members.findOneById(id).orElseThrow(() -> notFound(id)));
     }
 
-    @Operation(summary = "Replace the note about a customer")
+    @Operation(
+            summary = "Replace the note about a customer",
+            description = "A note has up to 2,000 characters, and an empty one deletes it.")
+    @RolesAllowed("SUPPORT")
+    @ProblemCodes("404 NOT_FOUND")
     @PutMapping("/{id}/note")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void changeNote(@PathVariable UUID id, @Valid @RequestBody CustomerNote body) {
@@ -105,7 +126,16 @@ class CustomerRecordController {
     }
 
     /// Staff cannot be blocked, so that they cannot lock each other or the last administrator out.
-    @Operation(summary = "Block a customer's account, and end its logins")
+    @Operation(
+            summary = "Block a customer's account, and end its logins",
+            description =
+                    """
+                    The customer cannot log in until the block is removed, not even with a passkey
+                    or through a provider. A reason has up to 500 characters. The call can be
+                    repeated.
+                    """)
+    @RolesAllowed("SUPPORT")
+    @ProblemCodes({"404 NOT_FOUND", "409 ACCOUNT_OF_STAFF"})
     @PutMapping("/{id}/block")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void block(Caller caller, @PathVariable UUID id, @Valid @RequestBody BlockReason body) {
@@ -126,7 +156,11 @@ class CustomerRecordController {
         }
     }
 
-    @Operation(summary = "Let a blocked customer log in again")
+    @Operation(
+            summary = "Let a blocked customer log in again",
+            description = "The call can be repeated.")
+    @RolesAllowed("SUPPORT")
+    @ProblemCodes("404 NOT_FOUND")
     @DeleteMapping("/{id}/block")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void unblock(Caller caller, @PathVariable UUID id) {
@@ -140,14 +174,22 @@ class CustomerRecordController {
     }
 
     /// For a customer who has told staff. Only customers themselves can give a consent.
-    @Operation(summary = "Withdraw a customer's consent to advertising")
+    @Operation(
+            summary = "Withdraw a customer's consent to advertising",
+            description = "Staff can withdraw a consent, but cannot give one.")
+    @RolesAllowed("SUPPORT")
+    @ProblemCodes("404 NOT_FOUND")
     @DeleteMapping("/{id}/advertising-consent")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void withdrawConsent(@PathVariable UUID id) {
         consents.decide(locked(id), false, AdvertisingChoice.Source.STAFF);
     }
 
-    @Operation(summary = "Send a customer the link that claims an imported account")
+    @Operation(
+            summary = "Send a customer the link that claims an imported account",
+            description = "The answer is 429 after staff have sent five links in a day.")
+    @RolesAllowed("SUPPORT")
+    @ProblemCodes({"404 NOT_FOUND", "409 ACCOUNT_CLAIMED"})
     @PostMapping("/{id}/claim-links")
     @ResponseStatus(HttpStatus.ACCEPTED)
     void sendClaimLink(@PathVariable UUID id) {
@@ -157,7 +199,11 @@ class CustomerRecordController {
     }
 
     /// The owner of an unclaimed account cannot log in to delete it.
-    @Operation(summary = "Delete an imported account that has not been claimed")
+    @Operation(
+            summary = "Delete an imported account that has not been claimed",
+            description = "A claimed account can be deleted only by its owner.")
+    @RolesAllowed("ADMIN")
+    @ProblemCodes({"404 NOT_FOUND", "409 ACCOUNT_CLAIMED"})
     @DeleteMapping("/{id}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void deleteUnclaimed(@PathVariable UUID id) {

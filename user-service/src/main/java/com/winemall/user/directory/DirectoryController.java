@@ -4,6 +4,7 @@ import com.winemall.starter.clients.api.DirectoryApi;
 import com.winemall.user.member.Member;
 import com.winemall.user.member.Members;
 import io.swagger.v3.oas.annotations.Operation;
+import jakarta.annotation.security.RolesAllowed;
 import java.util.List;
 import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -23,7 +24,14 @@ class DirectoryController implements DirectoryApi {
         this.jdbc = jdbc;
     }
 
-    @Operation(summary = "List the ids of the members who match a filter")
+    @Operation(
+            summary = "List the ids of the members who match a filter",
+            description =
+                    """
+                    order-service builds `GET /api/customers/directory` from this call and
+                    `POST /api/users/directory/entries`.
+                    """)
+    @RolesAllowed("SUPPORT")
     @Override
     public MatchingMembers matchingMembers(MemberFilter filter) {
         var matching = "from member where " + condition(filter);
@@ -59,7 +67,10 @@ class DirectoryController implements DirectoryApi {
                 };
     }
 
-    @Operation(summary = "Get the directory's entries of some members")
+    @Operation(
+            summary = "Get the directory's entries of some members",
+            description = "A request can name at most 100 ids.")
+    @RolesAllowed("SUPPORT")
     @Override
     public List<DirectoryEntry> directoryEntries(WantedEntries body) {
         return members.findByIdIn(body.ids()).stream().map(DirectoryController::entryOf).toList();

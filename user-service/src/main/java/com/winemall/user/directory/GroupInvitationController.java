@@ -2,12 +2,14 @@ package com.winemall.user.directory;
 
 import com.winemall.contracts.CustomerGroupId;
 import com.winemall.starter.web.CommonProblem;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.email.ClaimAccountHandler;
 import com.winemall.user.group.CustomerGroups;
 import com.winemall.user.member.Member;
 import com.winemall.user.member.Members;
 import io.swagger.v3.oas.annotations.Operation;
+import jakarta.annotation.security.RolesAllowed;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -45,7 +47,16 @@ class GroupInvitationController {
     /// gets no second one.
     ///
     /// @param includeRefusing whether customers who have refused advertising are invited, too
-    @Operation(summary = "Send a group the links that claim its imported accounts")
+    @Operation(
+            summary = "Send a group the links that claim its imported accounts",
+            description =
+                    """
+                    The link is mailed to the group's unclaimed accounts that are not blocked. The
+                    call leaves out those with a valid link from staff (`invitedBefore`), and by
+                    default those who have refused advertising (`refusing`).
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes("404 NOT_FOUND")
     @PostMapping("/api/customer-groups/{id}/claim-links")
     GroupInvitations inviteGroup(
             @PathVariable UUID id, @RequestParam(defaultValue = "false") boolean includeRefusing) {

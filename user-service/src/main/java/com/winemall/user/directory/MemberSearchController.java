@@ -6,6 +6,7 @@ import com.winemall.user.member.Member;
 import com.winemall.user.member.Members;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.Size;
@@ -32,7 +33,11 @@ class MemberSearchController implements MemberLookupApi {
     }
 
     /// Lets staff find a customer who has written to the shop, by the exact address.
-    @Operation(summary = "Find a member by e-mail address")
+    @Operation(
+            summary = "Find a member by e-mail address",
+            description =
+                    "The answer is a list that has the member with this address, or is empty.")
+    @RolesAllowed({"CELLAR", "SUPPORT", "ACCOUNTING"})
     @GetMapping("/api/users")
     List<Profile> find(@RequestParam String email) {
         return members.findByEmailKey(email.toLowerCase(Locale.ROOT)).stream()
@@ -41,13 +46,27 @@ class MemberSearchController implements MemberLookupApi {
     }
 
     /// Lets staff find a customer who calls, by parts of the name or the address.
-    @Operation(summary = "Search for members by name or address")
+    @Operation(
+            summary = "Search for members by name or address",
+            description =
+                    """
+                    The answer has at most 20 members whose name or e-mail address contains every
+                    word of `q`.
+                    """)
+    @RolesAllowed("SUPPORT")
     @GetMapping("/api/users/search")
     List<Profile> search(@Valid MemberSearch words) {
         return finder.search(words.q(), FOUND_MAX).stream().map(Member::profile).toList();
     }
 
-    @Operation(summary = "Look up many members at once")
+    @Operation(
+            summary = "Look up many members at once",
+            description =
+                    """
+                    The answer lists the members who have one of these addresses or ids. A request
+                    can name at most 1,000 of each.
+                    """)
+    @RolesAllowed({"SUPPORT", "ACCOUNTING"})
     @Override
     public List<Profile> lookUp(Lookup body) {
         var keys =

@@ -3,6 +3,7 @@ package com.winemall.user.email;
 import com.winemall.contracts.Language;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.ClientNetwork;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.email.EmailTokens.AskedBy;
 import com.winemall.user.member.EmailAddress;
@@ -15,7 +16,7 @@ import com.winemall.user.password.LoginAttempts;
 import com.winemall.user.password.PasswordLength;
 import com.winemall.user.password.Passwords;
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.security.SecurityRequirements;
+import jakarta.annotation.security.PermitAll;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
@@ -56,8 +57,15 @@ class ClaimAccountController {
     }
 
     /// The response does not tell whether there is such an account.
-    @Operation(summary = "Ask for the link that claims an imported account")
-    @SecurityRequirements
+    @Operation(
+            summary = "Ask for the link that claims an imported account",
+            description =
+                    """
+                    Send either `email` or `customerId`. The answer is 202 in any case. An unclaimed
+                    account is mailed the link `/claim?token=`, which is valid for seven days. An
+                    account gets at most five such links in a day.
+                    """)
+    @PermitAll
     @PostMapping
     @ResponseStatus(HttpStatus.ACCEPTED)
     void requestClaimLink(@Valid @RequestBody ClaimLinkRequest body) {
@@ -78,8 +86,11 @@ class ClaimAccountController {
     }
 
     /// Fills the form of the page. This is a POST, so that the token is not part of a URL.
-    @Operation(summary = "Get the account that a link claims")
-    @SecurityRequirements
+    @Operation(
+            summary = "Get the account that a link claims",
+            description = "The call changes nothing, so the link stays valid.")
+    @PermitAll
+    @ProblemCodes("400 INVALID_LINK")
     @PostMapping("/previews")
     AccountToClaim previewClaim(@Valid @RequestBody ClaimToken body) {
         var member = handler.find(body.token());
@@ -87,8 +98,21 @@ class ClaimAccountController {
     }
 
     /// Also lifts this client's wait, because the owner may have tried passwords before.
-    @Operation(summary = "Claim an imported account with the token of its link")
-    @SecurityRequirements
+    @Operation(
+            summary = "Claim an imported account with the token of its link",
+            description =
+                    """
+                    The address is then confirmed, and the age still has to be checked. Without
+                    `advertising`, an imported consent stays. The answer is `EMAIL_TAKEN` if another
+                    account has confirmed the same mailbox.
+                    """)
+    @PermitAll
+    @ProblemCodes({
+        "400 INVALID_LINK",
+        "400 PASSWORD_TOO_COMMON",
+        "403 UNDER_AGE",
+        "409 EMAIL_TAKEN"
+    })
     @PutMapping
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void claimAccount(@Valid @RequestBody AccountClaim body, HttpServletRequest request) {

@@ -3,6 +3,7 @@ package com.winemall.user.email;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.RetryLater;
 import com.winemall.user.email.EmailTokens.Purpose;
@@ -12,8 +13,9 @@ import com.winemall.user.member.PasswordVerifier;
 import com.winemall.user.password.PasswordLength;
 import com.winemall.user.session.Sessions;
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.security.SecurityRequirements;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.annotation.security.PermitAll;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
@@ -43,7 +45,23 @@ class ConfirmEmailController {
 
     /// Sends a link to the new address, which replaces the old one once it is confirmed. If the
     /// request names the current address, its link is sent again.
-    @Operation(summary = "Ask to change the member's e-mail address")
+    @Operation(
+            summary = "Ask to change the member's e-mail address",
+            description =
+                    """
+                    The address changes when the new one is confirmed, and the old address gets a
+                    notice. A `passwordless` member whose address is not confirmed sends no
+                    password. That member must instead use the first access token of a login through
+                    a provider, within 10 minutes, or gets `FRESH_LOGIN_REQUIRED`.
+                    """)
+    @RolesAllowed("CUSTOMER")
+    @ProblemCodes({
+        "401 BAD_CREDENTIALS",
+        "403 ACCOUNT_BLOCKED",
+        "403 FRESH_LOGIN_REQUIRED",
+        "409 EMAIL_TAKEN",
+        "429 LOGIN_LOCKED"
+    })
     @PostMapping("/me/email")
     @ResponseStatus(HttpStatus.ACCEPTED)
     void changeEmail(
@@ -61,7 +79,14 @@ class ConfirmEmailController {
     }
 
     /// Sends the link again that confirms the member's address.
-    @Operation(summary = "Send the confirmation link again")
+    @Operation(
+            summary = "Send the confirmation link again",
+            description =
+                    """
+                    The answer is 429 after five requests in a day, or after ten links were sent to
+                    unconfirmed addresses of the same mailbox.
+                    """)
+    @RolesAllowed("CUSTOMER")
     @PostMapping("/me/confirmations")
     @ResponseStatus(HttpStatus.ACCEPTED)
     void sendLinkAgain(Caller caller) {
@@ -70,8 +95,18 @@ class ConfirmEmailController {
         }
     }
 
-    @Operation(summary = "Confirm an e-mail address with the token of its link")
-    @SecurityRequirements
+    @Operation(
+            summary = "Confirm an e-mail address with the token of its link",
+            description =
+                    """
+                    The token is in the link `/confirm?token=`, which is mailed after a sign-up or a
+                    change of address. The answer is `EMAIL_TAKEN` also if another account has
+                    confirmed the same mailbox, where `a+x@` counts as `a@`. Until the address is
+                    confirmed, entries to sale events, coupon claims and backorders are refused with
+                    `EMAIL_NOT_CONFIRMED`.
+                    """)
+    @PermitAll
+    @ProblemCodes({"400 INVALID_LINK", "409 EMAIL_TAKEN"})
     @PostMapping("/confirmations")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void confirmEmail(@Valid @RequestBody Confirmation body) {

@@ -3,6 +3,7 @@ package com.winemall.user.email;
 import com.winemall.contracts.user.LinkRequest.PasswordResetRequested;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.ClientNetwork;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.email.EmailTokens.AskedBy;
 import com.winemall.user.email.EmailTokens.Purpose;
@@ -16,7 +17,7 @@ import com.winemall.user.password.LoginAttempts;
 import com.winemall.user.password.PasswordLength;
 import com.winemall.user.password.Passwords;
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.security.SecurityRequirements;
+import jakarta.annotation.security.PermitAll;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
@@ -74,8 +75,14 @@ class ResetPasswordController {
     }
 
     /// The response does not tell whether the address has an account.
-    @Operation(summary = "Ask for a link that resets a password")
-    @SecurityRequirements
+    @Operation(
+            summary = "Ask for a link that resets a password",
+            description =
+                    """
+                    The answer is 202 for any address. A member is mailed the link `/reset?token=`,
+                    and an unclaimed account the link `/claim?token=`.
+                    """)
+    @PermitAll
     @PostMapping
     @ResponseStatus(HttpStatus.ACCEPTED)
     void request(@Valid @RequestBody Forgotten body) {
@@ -113,8 +120,11 @@ class ResetPasswordController {
     /// after wrong passwords.
     ///
     /// @throws ProblemException `INVALID_LINK`
-    @Operation(summary = "Set a new password with the token of such a link")
-    @SecurityRequirements
+    @Operation(
+            summary = "Set a new password with the token of such a link",
+            description = "All logins of the member end.")
+    @PermitAll
+    @ProblemCodes({"400 INVALID_LINK", "400 PASSWORD_TOO_COMMON"})
     @PutMapping
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void reset(@Valid @RequestBody Reset body, HttpServletRequest request) {

@@ -2,11 +2,13 @@ package com.winemall.user.group;
 
 import com.winemall.contracts.CustomerGroupId;
 import com.winemall.starter.web.CommonProblem;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.UserProblem;
 import com.winemall.user.group.CustomerGroups.CustomerGroup;
 import com.winemall.user.member.PersonName;
 import io.swagger.v3.oas.annotations.Operation;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
@@ -39,13 +41,24 @@ class CustomerGroupController {
         this.groups = groups;
     }
 
-    @Operation(summary = "List the groups of customers")
+    @Operation(
+            summary = "List the groups of customers",
+            description = "`consenting` counts the members who may be sent advertising.")
+    @RolesAllowed("SUPPORT")
     @GetMapping
     List<CustomerGroup> customerGroups() {
         return groups.all();
     }
 
-    @Operation(summary = "Create a group of customers")
+    @Operation(
+            summary = "Create a group of customers",
+            description =
+                    """
+                    A name has up to 60 characters. It is taken even if another group has it in
+                    different upper and lower case.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes("409 GROUP_NAME_TAKEN")
     @PostMapping
     @ResponseStatus(HttpStatus.CREATED)
     CustomerGroup createGroup(@Valid @RequestBody GroupName body) {
@@ -57,7 +70,15 @@ class CustomerGroupController {
         return new CustomerGroup(groups.create(name).value(), name, 0, 0);
     }
 
-    @Operation(summary = "Rename a group of customers")
+    @Operation(
+            summary = "Rename a group of customers",
+            description =
+                    """
+                    A name has up to 60 characters. It is taken even if another group has it in
+                    different upper and lower case.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes({"404 NOT_FOUND", "409 GROUP_NAME_TAKEN"})
     @PutMapping("/{id}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void renameGroup(@PathVariable UUID id, @Valid @RequestBody GroupName body) {
@@ -69,20 +90,41 @@ class CustomerGroupController {
         groups.rename(group, name);
     }
 
-    @Operation(summary = "Delete a group of customers")
+    @Operation(
+            summary = "Delete a group of customers",
+            description =
+                    """
+                    The accounts of its members stay. A tier of a sale event whose group does not
+                    exist has no customers.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes("404 NOT_FOUND")
     @DeleteMapping("/{id}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void deleteGroup(@PathVariable UUID id) {
         groups.delete(lock(id));
     }
 
-    @Operation(summary = "List the customers in a group")
+    @Operation(
+            summary = "List the customers in a group",
+            description = "The members are ordered by name.")
+    @RolesAllowed("SUPPORT")
+    @ProblemCodes("404 NOT_FOUND")
     @GetMapping("/{id}/members")
     List<CustomerGroups.GroupMember> groupMembers(@PathVariable UUID id) {
         return groups.membersOf(existing(id));
     }
 
-    @Operation(summary = "Add customers to a group, or remove them")
+    @Operation(
+            summary = "Add customers to a group, or remove them",
+            description =
+                    """
+                    Each list has at most 1,000 ids, and unknown ids are ignored. A customer can be
+                    in 20 groups. The change appears in a member's access token after the next
+                    refresh.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes({"404 NOT_FOUND", "409 TOO_MANY_GROUPS"})
     @PostMapping("/{id}/members")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void changeGroupMembers(@PathVariable UUID id, @Valid @RequestBody GroupChange body) {

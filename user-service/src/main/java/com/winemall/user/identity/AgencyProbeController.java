@@ -4,6 +4,7 @@ import com.winemall.settings.ProviderStatus;
 import com.winemall.settings.Providers;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.annotation.security.RolesAllowed;
 import java.util.Optional;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
@@ -19,7 +20,10 @@ class AgencyProbeController {
         this.agency = agency;
     }
 
-    @Operation(summary = "Ask the identification agency whether it accepts the shop's key")
+    @Operation(
+            summary = "Ask the identification agency whether it accepts the shop's key",
+            description = "`state` is `WORKS`, `NOT_SET_UP`, `KEY_REFUSED` or `NO_ANSWER`.")
+    @RolesAllowed("ADMIN")
     @GetMapping("/api/opening/identification")
     ProviderStatus askAgency() {
         return agency.map(AdultCheck::probe)

@@ -4,10 +4,12 @@ import com.winemall.starter.clients.api.Profile;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.UserProblem;
 import com.winemall.user.consent.AdvertisingConsents;
 import io.swagger.v3.oas.annotations.Operation;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
 import java.time.Clock;
@@ -42,7 +44,14 @@ class IdentificationController {
     }
 
     /// How the member's browser opens the agency's window.
-    @Operation(summary = "Get the parameters for the identification agency's window")
+    @Operation(
+            summary = "Get the parameters for the identification agency's window",
+            description =
+                    """
+                    The `parameters` are for the agency's script, and the simulator has none. The
+                    answer is 503 also if the shop has no agency.
+                    """)
+    @RolesAllowed("CUSTOMER")
     @GetMapping("/api/users/me/identification")
     IdentificationWindow window(Caller caller) {
         return agency.map(it -> new IdentificationWindow(it.window(caller.id())))
@@ -51,7 +60,21 @@ class IdentificationController {
 
     /// There is no transaction here, so that no database connection is held while the agency is
     /// called.
-    @Operation(summary = "Prove the member's age")
+    @Operation(
+            summary = "Prove the member's age",
+            description =
+                    """
+                    The member is then `adult`. Unless the setting `age.adultCheck` is `OFF`, a
+                    member's orders are refused with `ADULT_CHECK_REQUIRED` until this check is
+                    passed. If one person has several accounts, only one of them counts in each sale
+                    event and campaign, and the others get `INELIGIBLE` there.
+
+                    `UNDER_AGE` also ends a consent to advertising. `IDENTIFICATION_INCOMPLETE`
+                    means that the certificate gives no connecting information (CI), and that
+                    another certificate may work.
+                    """)
+    @RolesAllowed("CUSTOMER")
+    @ProblemCodes({"403 UNDER_AGE", "422 IDENTIFICATION_INCOMPLETE"})
     @PostMapping("/api/users/me/identification")
     Profile identify(Caller caller, @Valid @RequestBody Identification body) {
         var answer =

@@ -8,12 +8,14 @@ import com.winemall.spreadsheets.ColumnChoices;
 import com.winemall.spreadsheets.FilePreview;
 import com.winemall.spreadsheets.Sheets;
 import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.UserProblem;
 import com.winemall.user.group.CustomerGroups;
 import com.winemall.user.member.ConsentStatement;
 import com.winemall.user.member.ShopLanguage;
 import io.swagger.v3.oas.annotations.Operation;
+import jakarta.annotation.security.RolesAllowed;
 import java.time.Clock;
 import java.time.LocalDate;
 import org.jspecify.annotations.Nullable;
@@ -54,7 +56,15 @@ class CustomerImportController {
         this.clock = clock;
     }
 
-    @Operation(summary = "Show the columns of a file of customers")
+    @Operation(
+            summary = "Show the columns of a file of customers",
+            description =
+                    """
+                    The call changes nothing, and answers how the file would be read. The fields are
+                    `email`, which is required, `name`, `lastName`, `language`, `groups`, `note`,
+                    `consent`, `consentAt` and `unsubscribedAt`.
+                    """)
+    @RolesAllowed("ADMIN")
     @PostMapping(path = "/columns", consumes = MediaType.APPLICATION_OCTET_STREAM_VALUE)
     FilePreview customerColumns(ColumnChoice choice, @RequestBody byte[] file) {
         return choices.preview(CustomerFile.LAYOUT, Sheets.read(file), choice);
@@ -66,7 +76,35 @@ class CustomerImportController {
     /// @param locale of customers for whom the file names no language; by default the shop's
     ///   country decides
     /// @param consentsGivenWhere with `consentsGivenUntil`, the merchant's [ConsentStatement]
-    @Operation(summary = "Import a file of customers")
+    @Operation(
+            summary = "Import a file of customers",
+            description =
+                    """
+                    The body is a file. The import sends no mail, stores 500 rows at a time, and
+                    changes nothing if it is repeated. All customers join the group with the name
+                    `group`, which is created if need be. A file can name 100 groups. An imported
+                    account is *unclaimed* until its owner has proved that they read its mailbox. It
+                    can be in groups and on the list of an allocation, but it has no login.
+
+                    `consentsGivenWhere` (up to 200 characters) and `consentsGivenUntil` (a day,
+                    today at the latest) are given together. They are the merchant's statement, with
+                    which a consent without a date is imported. A refusal ends a consent even if its
+                    row is left out, unless the member has agreed in the shop more than a day after
+                    its date.
+
+                    The answer has the first 100 rows of each remark:
+
+                    - A row is not imported with `NO_ADDRESS`, `LEFT`, `NOT_CONFIRMED` or
+                      `SAME_MAILBOX`.
+                    - Only a part of the row is left out with `UNUSABLE_NAME`,
+                      `CONSENT_WITHOUT_DATE`, `UNREADABLE_DATE`, `UNKNOWN_ANSWER`, `AGREED_SINCE`,
+                      `DECIDED_SINCE`, `GROUP_LEFT_OUT` or `NOTE_LEFT_OUT`.
+                    - `REPEATED`, `CONSENT_ENDED`, `CONSENT_ENDED_BY_UNKNOWN_ANSWER` and
+                      `OLD_CONSENT` are only for information. An answer that is not understood ends
+                      a consent like a refusal, so look for that remark in a dry run.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes({"409 EMAIL_TAKEN", "409 TOO_MANY_GROUPS"})
     @PostMapping(consumes = MediaType.APPLICATION_OCTET_STREAM_VALUE)
     ImportReport.ImportedCustomers importCustomers(
             Caller caller,

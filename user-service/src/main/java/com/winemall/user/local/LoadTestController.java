@@ -13,6 +13,7 @@ import com.winemall.user.password.Passwords;
 import com.winemall.user.secret.RandomToken;
 import com.winemall.user.session.Sessions;
 import com.winemall.user.token.AccessTokenIssuer;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -63,6 +64,7 @@ class LoadTestController {
         this.passwords = passwords;
     }
 
+    @RolesAllowed("ADMIN")
     @PostMapping("/local/members")
     @ResponseStatus(HttpStatus.CREATED)
     List<Customer> create(@Valid @RequestBody Wanted wanted) {

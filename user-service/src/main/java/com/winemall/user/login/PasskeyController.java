@@ -3,6 +3,7 @@ package com.winemall.user.login;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.tokens.Revocation;
 import com.winemall.user.member.Reauthentication;
@@ -13,7 +14,8 @@ import com.winemall.user.passkey.Passkeys.Passkey;
 import com.winemall.user.passkey.RelyingParty;
 import com.winemall.user.password.PasswordLength;
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.security.SecurityRequirements;
+import jakarta.annotation.security.PermitAll;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import jakarta.validation.Valid;
@@ -58,15 +60,31 @@ class PasskeyController {
         this.cookies = cookies;
     }
 
-    @Operation(summary = "Begin a login with a passkey")
-    @SecurityRequirements
+    @Operation(
+            summary = "Begin a login with a passkey",
+            description =
+                    """
+                    The answer is for `navigator.credentials.get`. Give the UTF-8 bytes of
+                    `challenge` to the device, and send the text back with its answer. A challenge
+                    counts once, within 10 minutes.
+                    """)
+    @PermitAll
     @PostMapping(LOGIN + "/challenge")
     PasskeyChallenge beginLogin() {
         return new PasskeyChallenge(handler.challengeToLogIn(), relyingParty.id());
     }
 
-    @Operation(summary = "Log a browser in with a passkey")
-    @SecurityRequirements
+    @Operation(
+            summary = "Log a browser in with a passkey",
+            description =
+                    """
+                    A passkey is a discoverable credential of WebAuthn, whose device has to verify
+                    its user. It needs neither a password nor a code. The answer has the cookies of
+                    a login. Send the `challenge` as it was given, and all other bytes in base64url
+                    without padding.
+                    """)
+    @PermitAll
+    @ProblemCodes({"401 PASSKEY_REFUSED", "401 PASSKEY_UNKNOWN", "403 ACCOUNT_BLOCKED"})
     @PostMapping(LOGIN)
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void login(
@@ -76,13 +94,41 @@ class PasskeyController {
         cookies.logIn(request, response, handler.login(body));
     }
 
-    @Operation(summary = "List the member's passkeys")
+    @Operation(
+            summary = "List the member's passkeys",
+            description =
+                    """
+                    The oldest passkey comes first. A new password removes all passkeys, and so does
+                    each change of the second factor that ends logins.
+                    """)
+    @RolesAllowed("CUSTOMER")
     @GetMapping(OWN)
     List<Passkey> list(Caller caller) {
         return passkeys.of(caller.id());
     }
 
-    @Operation(summary = "Begin to add a passkey")
+    @Operation(
+            summary = "Begin to add a passkey",
+            description =
+                    """
+                    The answer is for `navigator.credentials.create`. Give the UTF-8 bytes of
+                    `challenge` to the device, and send the text back with its answer. A challenge
+                    counts once, within 10 minutes. A member can have ten passkeys.
+
+                    The password and the code are checked as in a login. A `passwordless` member
+                    sends no password, and needs the first access token of a login through a
+                    provider, within 10 minutes.
+                    """)
+    @RolesAllowed("CUSTOMER")
+    @ProblemCodes({
+        "401 BAD_CREDENTIALS",
+        "401 CODE_REQUIRED",
+        "401 WRONG_SECOND_FACTOR",
+        "403 EMAIL_NOT_CONFIRMED",
+        "403 FRESH_LOGIN_REQUIRED",
+        "409 TOO_MANY_PASSKEYS",
+        "429 LOGIN_LOCKED"
+    })
     @PostMapping(OWN + "/challenge")
     PasskeyOptions beginAdding(
             Caller caller,
@@ -97,7 +143,16 @@ class PasskeyController {
                 RelyingParty.ALGORITHMS);
     }
 
-    @Operation(summary = "Add a passkey")
+    @Operation(
+            summary = "Add a passkey",
+            description =
+                    """
+                    This finishes what `POST /api/users/me/passkeys/challenge` has begun, and the
+                    member gets a notice by mail. A name has up to 60 characters. Bytes are in
+                    base64url without padding.
+                    """)
+    @RolesAllowed("CUSTOMER")
+    @ProblemCodes({"401 PASSKEY_REFUSED", "403 ACCOUNT_BLOCKED", "409 TOO_MANY_PASSKEYS"})
     @PostMapping(OWN)
     @ResponseStatus(HttpStatus.CREATED)
     Passkey add(Caller caller, @Valid @RequestBody NewPasskey body) {
@@ -105,7 +160,21 @@ class PasskeyController {
     }
 
     /// This needs no code, because the app may be on the device that was lost.
-    @Operation(summary = "Remove a passkey")
+    @Operation(
+            summary = "Remove a passkey",
+            description =
+                    """
+                    The member's other logins end. A `passwordless` member sends no password, and
+                    needs the first access token of a login through a provider, within 10 minutes.
+                    """)
+    @RolesAllowed("CUSTOMER")
+    @ProblemCodes({
+        "401 BAD_CREDENTIALS",
+        "403 ACCOUNT_BLOCKED",
+        "403 FRESH_LOGIN_REQUIRED",
+        "404 NOT_FOUND",
+        "429 LOGIN_LOCKED"
+    })
     @DeleteMapping(OWN + "/{id}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void remove(

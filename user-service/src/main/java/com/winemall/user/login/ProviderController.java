@@ -3,6 +3,7 @@ package com.winemall.user.login;
 import com.winemall.contracts.Language;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.user.login.LoginHandler.TokenPair;
 import com.winemall.user.login.ProviderLinks.ProviderLink;
 import com.winemall.user.member.EmailAddress;
@@ -14,7 +15,8 @@ import com.winemall.user.oidc.Authorization;
 import com.winemall.user.oidc.Providers;
 import com.winemall.user.password.PasswordLength;
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.security.SecurityRequirements;
+import jakarta.annotation.security.PermitAll;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import jakarta.validation.Valid;
@@ -60,8 +62,10 @@ class ProviderController {
         this.cookies = cookies;
     }
 
-    @Operation(summary = "List the login providers")
-    @SecurityRequirements
+    @Operation(
+            summary = "List the login providers",
+            description = "These are the shop's OpenID Connect providers.")
+    @PermitAll
     @GetMapping("/api/login-providers")
     List<LoginProvider> loginProviders() {
         return providers.all().stream()
@@ -69,8 +73,15 @@ class ProviderController {
                 .toList();
     }
 
-    @Operation(summary = "Begin a login at a provider")
-    @SecurityRequirements
+    @Operation(
+            summary = "Begin a login at a provider",
+            description =
+                    """
+                    Send the browser to `url`, the provider's page, which sends it back to
+                    `/login/{id}?code=&state=`.
+                    """)
+    @PermitAll
+    @ProblemCodes({"404 NOT_FOUND", "503 PROVIDER_UNAVAILABLE"})
     @PostMapping("/api/session/providers/{id}")
     ProviderPage beginAtProvider(
             @PathVariable String id, HttpServletRequest request, HttpServletResponse response) {
@@ -79,8 +90,24 @@ class ProviderController {
         return new ProviderPage(authorization.url().value());
     }
 
-    @Operation(summary = "Finish a login at a provider")
-    @SecurityRequirements
+    @Operation(
+            summary = "Finish a login at a provider",
+            description =
+                    """
+                    The browser that began the login can call this once, within 10 minutes. The
+                    outcome `LOGGED_IN` comes with the cookies. `ADDRESS_KNOWN` means that an
+                    account has this address, or that a new password has removed the account's link
+                    to the provider. Otherwise the outcome is `UNKNOWN`. Staff and members with a
+                    second factor get `PASSWORD_REQUIRED`.
+                    """)
+    @PermitAll
+    @ProblemCodes({
+        "401 PROVIDER_LOGIN_FAILED",
+        "403 ACCOUNT_BLOCKED",
+        "403 PASSWORD_REQUIRED",
+        "404 NOT_FOUND",
+        "503 PROVIDER_UNAVAILABLE"
+    })
     @PostMapping("/api/session/providers/{id}/code")
     ProviderLogin returnFromProvider(
             @PathVariable String id,
@@ -107,8 +134,23 @@ class ProviderController {
                 identity.email());
     }
 
-    @Operation(summary = "Create an account for a provider's login")
-    @SecurityRequirements
+    @Operation(
+            summary = "Create an account for a provider's login",
+            description =
+                    """
+                    This is for the browser that `POST /api/session/providers/{id}/code` did not log
+                    in. It is then logged in to a new account, whose profile has
+                    `passwordless: true` until a password is set through a reset. If the provider
+                    has confirmed the address of an unclaimed account, the call claims that account.
+                    """)
+    @PermitAll
+    @ProblemCodes({
+        "401 PROVIDER_LOGIN_FAILED",
+        "403 ACCOUNT_BLOCKED",
+        "403 PASSWORD_REQUIRED",
+        "403 UNDER_AGE",
+        "409 EMAIL_TAKEN"
+    })
     @PostMapping("/api/session/sign-up")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void signUpWithProvider(
@@ -126,8 +168,22 @@ class ProviderController {
         logIn(request, response, tokens);
     }
 
-    @Operation(summary = "Link a provider's login to an existing account")
-    @SecurityRequirements
+    @Operation(
+            summary = "Link a provider's login to an existing account",
+            description =
+                    """
+                    This is for the browser that `POST /api/session/providers/{id}/code` did not log
+                    in. It sends the address and the password of the existing account, and is then
+                    logged in to it.
+                    """)
+    @PermitAll
+    @ProblemCodes({
+        "401 BAD_CREDENTIALS",
+        "401 PROVIDER_LOGIN_FAILED",
+        "403 ACCOUNT_BLOCKED",
+        "403 PASSWORD_REQUIRED",
+        "429 LOGIN_LOCKED"
+    })
     @PostMapping("/api/session/link")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void linkProvider(
@@ -140,13 +196,21 @@ class ProviderController {
         logIn(request, response, handler.link(token, verified));
     }
 
-    @Operation(summary = "List the providers that are linked to the account")
+    @Operation(
+            summary = "List the providers that are linked to the account",
+            description = "Setting a new password removes all links to providers.")
+    @RolesAllowed("CUSTOMER")
     @GetMapping("/api/users/me/providers")
     List<ProviderLink> providerLinks(Caller caller) {
         return links.of(caller.id());
     }
 
-    @Operation(summary = "Unlink a provider from the account")
+    @Operation(
+            summary = "Unlink a provider from the account",
+            description =
+                    "The call needs the member's password. The logins through that provider end.")
+    @RolesAllowed("CUSTOMER")
+    @ProblemCodes({"401 BAD_CREDENTIALS", "403 ACCOUNT_BLOCKED", "429 LOGIN_LOCKED"})
     @DeleteMapping("/api/users/me/providers/{id}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void unlinkProvider(

@@ -2,11 +2,13 @@ package com.winemall.user.login;
 
 import com.winemall.starter.Outage;
 import com.winemall.starter.secret.Secret;
+import com.winemall.starter.security.AccessRules;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.Problem;
 import com.winemall.starter.web.ProblemAnswers;
 import com.winemall.user.login.RenewLoginsHandler.Outcome;
 import com.winemall.user.session.Sessions.Use;
+import jakarta.annotation.security.RolesAllowed;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -36,6 +38,7 @@ class RenewalBatchController {
     }
 
     /// Returns one reply for each renewal.
+    @RolesAllowed(AccessRules.SERVICE)
     @PostMapping("/batches/renewals")
     List<RenewalReply> renew(@RequestBody List<BatchedRenewal> batch) {
         try {

@@ -1,11 +1,12 @@
 package com.winemall.user.login;
 
 import com.winemall.starter.secret.Secret;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.UserProblem;
 import com.winemall.user.session.Sessions;
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.security.SecurityRequirements;
+import jakarta.annotation.security.PermitAll;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import jakarta.validation.Valid;
@@ -38,8 +39,21 @@ class SessionController {
         this.cookies = cookies;
     }
 
-    @Operation(summary = "Log a browser in with a password")
-    @SecurityRequirements
+    @Operation(
+            summary = "Log a browser in with a password",
+            description =
+                    """
+                    This works like `POST /api/auth/login`, but keeps the tokens in cookies. A new
+                    login ends the one that the browser had before.
+                    """)
+    @PermitAll
+    @ProblemCodes({
+        "401 BAD_CREDENTIALS",
+        "401 CODE_REQUIRED",
+        "401 WRONG_SECOND_FACTOR",
+        "403 ACCOUNT_BLOCKED",
+        "429 LOGIN_LOCKED"
+    })
     @PostMapping
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void login(
@@ -54,8 +68,15 @@ class SessionController {
     /// Two tabs may refresh at once, and a response may be lost: neither ends the login. The
     /// gateway collects these requests and sends them to [RenewalBatchController], which answers
     /// alike.
-    @Operation(summary = "Renew the login of a browser")
-    @SecurityRequirements
+    @Operation(
+            summary = "Renew the login of a browser",
+            description =
+                    """
+                    This works like `POST /api/auth/refresh`, but with cookies. The refresh token
+                    that was used last is accepted for another 30 seconds.
+                    """)
+    @PermitAll
+    @ProblemCodes({"401 BAD_CREDENTIALS", "401 REFRESH_REUSED"})
     @PostMapping("/refresh")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void refresh(HttpServletRequest request, HttpServletResponse response) {
@@ -69,8 +90,10 @@ class SessionController {
         }
     }
 
-    @Operation(summary = "Log a browser out")
-    @SecurityRequirements
+    @Operation(
+            summary = "Log a browser out",
+            description = "The login ends, and its cookies are removed.")
+    @PermitAll
     @DeleteMapping
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void logout(HttpServletRequest request, HttpServletResponse response) {

@@ -5,6 +5,7 @@ import com.winemall.settings.CurrentSettings;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.SecurityLog;
 import com.winemall.starter.web.StepUpRequired;
@@ -14,6 +15,7 @@ import com.winemall.user.member.Members;
 import com.winemall.user.member.PasswordVerifier;
 import com.winemall.user.password.PasswordLength;
 import io.swagger.v3.oas.annotations.Operation;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
@@ -58,14 +60,35 @@ class SecondFactorController {
         this.passwords = passwords;
     }
 
-    @Operation(summary = "Find out whether the member has a second factor")
+    @Operation(
+            summary = "Find out whether the member has a second factor",
+            description =
+                    """
+                    With `required`, the member is staff, and gets access tokens with that role only
+                    while the second factor is on.
+                    """)
+    @RolesAllowed("CUSTOMER")
     @GetMapping(OWN)
     State state(Caller caller) {
         var member = members.findOneById(caller.id().value()).orElseThrow(AccountDeleted::new);
         return new State(factors.isOn(member.id()), factors.isRequiredFor(member) ? true : null);
     }
 
-    @Operation(summary = "Begin to set up a second factor")
+    @Operation(
+            summary = "Begin to set up a second factor",
+            description =
+                    """
+                    The call needs the member's password, and answers with the secret for an
+                    authenticator app (TOTP). The second factor takes effect after
+                    `POST /api/users/me/second-factor/confirmation`.
+                    """)
+    @RolesAllowed("CUSTOMER")
+    @ProblemCodes({
+        "401 BAD_CREDENTIALS",
+        "403 EMAIL_NOT_CONFIRMED",
+        "409 SECOND_FACTOR_ON",
+        "429 LOGIN_LOCKED"
+    })
     @PostMapping(OWN)
     @ResponseStatus(HttpStatus.CREATED)
     Enrolment enrol(Caller caller, @Valid @RequestBody Password body, HttpServletRequest request) {
@@ -75,7 +98,15 @@ class SecondFactorController {
         return new Enrolment(Totp.base32(secret), uri, QrCode.of(uri));
     }
 
-    @Operation(summary = "Turn the second factor on with its first code")
+    @Operation(
+            summary = "Turn the second factor on with its first code",
+            description =
+                    """
+                    The member's other logins end, and all passkeys are removed. Each of the
+                    `recoveryCodes` can be used once.
+                    """)
+    @RolesAllowed("CUSTOMER")
+    @ProblemCodes({"401 WRONG_SECOND_FACTOR", "409 SECOND_FACTOR_ON", "429 LOGIN_LOCKED"})
     @PostMapping(OWN + "/confirmation")
     RecoveryCodes confirm(
             Caller caller, @AuthenticationPrincipal Jwt token, @Valid @RequestBody Code body) {
@@ -87,7 +118,20 @@ class SecondFactorController {
         return new RecoveryCodes(codes);
     }
 
-    @Operation(summary = "Turn the member's second factor off")
+    @Operation(
+            summary = "Turn the member's second factor off",
+            description =
+                    """
+                    The call needs the password and a code. If the second factor is `required`, all
+                    logins end and all passkeys are removed.
+                    """)
+    @RolesAllowed("CUSTOMER")
+    @ProblemCodes({
+        "401 BAD_CREDENTIALS",
+        "401 CODE_REQUIRED",
+        "401 WRONG_SECOND_FACTOR",
+        "429 LOGIN_LOCKED"
+    })
     @DeleteMapping(OWN)
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void remove(
@@ -98,7 +142,16 @@ class SecondFactorController {
     }
 
     /// Lets an administrator help a member who has lost both the phone and the recovery codes.
-    @Operation(summary = "Remove the second factor of a member of staff")
+    @Operation(
+            summary = "Remove the second factor of a member of staff",
+            description =
+                    """
+                    The member's logins end, and all passkeys are removed. The id may be a
+                    customer's, and the caller's own gets 403. The call needs a login of the last
+                    five minutes.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes({"401 INSUFFICIENT_USER_AUTHENTICATION", "404 NOT_FOUND"})
     @DeleteMapping("/api/staff/{id}/second-factor")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void reset(Caller caller, @PathVariable UUID id) {

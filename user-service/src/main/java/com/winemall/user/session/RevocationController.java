@@ -1,6 +1,8 @@
 package com.winemall.user.session;
 
+import com.winemall.starter.security.AccessRules;
 import com.winemall.tokens.Revocation;
+import jakarta.annotation.security.RolesAllowed;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +21,7 @@ class RevocationController {
     }
 
     /// @param seconds how far to look back; absent for the whole list
+    @RolesAllowed(AccessRules.SERVICE)
     @GetMapping("/revocations")
     List<Revocation> all(@RequestParam(required = false) @Nullable Integer seconds) {
         return seconds == null

@@ -2,9 +2,11 @@ package com.winemall.user.staff;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.starter.clients.api.AdministratorLookupApi;
+import com.winemall.starter.security.AccessRules;
 import com.winemall.tokens.Role;
 import com.winemall.user.member.Member;
 import com.winemall.user.member.Members;
+import jakarta.annotation.security.RolesAllowed;
 import java.util.List;
 import org.springframework.web.bind.annotation.RestController;
 
@@ -18,6 +20,7 @@ class AdministratorLookupController implements AdministratorLookupApi {
         this.members = members;
     }
 
+    @RolesAllowed(AccessRules.SERVICE)
     @Override
     public List<CustomerId> administrators() {
         return members.findByRole(Role.ADMIN).stream().map(Member::id).toList();

@@ -8,6 +8,7 @@ import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.StepUpRequired;
 import com.winemall.tokens.Role;
@@ -16,6 +17,7 @@ import com.winemall.user.member.MailAddress;
 import com.winemall.user.password.Passwords;
 import com.winemall.user.secret.RandomToken;
 import io.swagger.v3.oas.annotations.Operation;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
 import java.time.Clock;
@@ -59,7 +61,10 @@ class StaffController {
     }
 
     /// In the order in which their accounts were created.
-    @Operation(summary = "List the staff")
+    @Operation(
+            summary = "List the staff",
+            description = "The status of a member of staff is `INVITED` or `ACTIVE`.")
+    @RolesAllowed("ADMIN")
     @GetMapping
     PageOf<StaffMember> staff(@Valid Paging paging) {
         var now = utc(clock.instant());
@@ -92,7 +97,10 @@ class StaffController {
     }
 
     /// Newest first.
-    @Operation(summary = "List who has changed whose role")
+    @Operation(
+            summary = "List who has changed whose role",
+            description = "The newest change comes first.")
+    @RolesAllowed("ADMIN")
     @GetMapping("/changes")
     PageOf<RoleChange> changes(@Valid Paging paging) {
         var content =
@@ -119,7 +127,20 @@ class StaffController {
         return PageOf.of(content, paging, total);
     }
 
-    @Operation(summary = "Invite a member to the staff, or change a role")
+    @Operation(
+            summary = "Invite a member to the staff, or change a role",
+            description =
+                    """
+                    The member is mailed the link `/staff-invitation?token=`, which is valid for
+                    seven days. A member who is already staff gets the new role at once. The call
+                    needs a login of the last five minutes.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes({
+        "401 INSUFFICIENT_USER_AUTHENTICATION",
+        "409 EMAIL_TAKEN",
+        "409 LAST_ADMINISTRATOR"
+    })
     @PostMapping
     @ResponseStatus(HttpStatus.CREATED)
     StaffMember invite(Caller caller, @Valid @RequestBody Invitation body) {
@@ -142,14 +163,34 @@ class StaffController {
                 null);
     }
 
-    @Operation(summary = "Accept an invitation to the staff")
+    @Operation(
+            summary = "Accept an invitation to the staff",
+            description =
+                    """
+                    The invited member sends the token of the mailed link. The role takes effect
+                    with the next access token.
+                    """)
+    @RolesAllowed("CUSTOMER")
+    @ProblemCodes({"400 INVALID_LINK", "403 ACCOUNT_BLOCKED", "409 LAST_ADMINISTRATOR"})
     @PostMapping("/acceptances")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void accept(Caller caller, @Valid @RequestBody Acceptance body) {
         roles.accept(caller.id(), body.token());
     }
 
-    @Operation(summary = "Take a member's role away")
+    @Operation(
+            summary = "Take a member's role away",
+            description =
+                    """
+                    The account stays, as that of a customer. The call needs a login of the last
+                    five minutes.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes({
+        "401 INSUFFICIENT_USER_AUTHENTICATION",
+        "404 NOT_FOUND",
+        "409 LAST_ADMINISTRATOR"
+    })
     @DeleteMapping("/{id}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void remove(Caller caller, @PathVariable UUID id) {

@@ -7,6 +7,7 @@ import com.winemall.starter.secret.SecretSetting;
 import com.winemall.starter.secret.Sha256;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.UserProblem;
+import jakarta.annotation.security.PermitAll;
 import java.security.MessageDigest;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +39,7 @@ class AuditorController implements AuditorApi {
         this.tokens = tokens;
     }
 
+    @PermitAll
     @Override
     public Token token(Credentials body) {
         if (secretHash == null

@@ -1,7 +1,7 @@
 package com.winemall.user.token;
 
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.security.SecurityRequirements;
+import jakarta.annotation.security.PermitAll;
 import java.time.Duration;
 import java.util.Map;
 import org.springframework.http.CacheControl;
@@ -22,8 +22,10 @@ class KeyController {
         this.keys = keys;
     }
 
-    @Operation(summary = "Get the public keys of access tokens")
-    @SecurityRequirements
+    @Operation(
+            summary = "Get the public keys of access tokens",
+            description = "The answer is a JWK set. Access tokens are signed with ES256.")
+    @PermitAll
     @GetMapping("/.well-known/jwks.json")
     ResponseEntity<Map<String, Object>> published() {
         return ResponseEntity.ok().cacheControl(CACHING).body(keys.published().toJSONObject());

@@ -4,6 +4,7 @@ import com.winemall.starter.database.dataloss.DataLosses;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
+import jakarta.annotation.security.RolesAllowed;
 import java.util.UUID;
 import org.springframework.core.env.Environment;
 import org.springframework.web.bind.annotation.RestController;
@@ -22,11 +23,13 @@ class DatabaseController implements DatabaseApi {
         this.service = environment.getRequiredProperty("spring.application.name");
     }
 
+    @RolesAllowed("ADMIN")
     @Override
     public DatabaseState state() {
         return new DatabaseState(service, dataLosses.open().orElse(null), clocks.differing());
     }
 
+    @RolesAllowed("ADMIN")
     @Override
     public DatabaseState resolve(UUID id, DataLossResolution body) {
         if (!dataLosses.resolve(id, Caller.current().nameAndId(), body.reason())) {

@@ -5,6 +5,7 @@ import static org.springframework.http.MediaType.APPLICATION_PROBLEM_JSON_VALUE;
 
 import com.winemall.starter.web.Caller;
 import io.swagger.v3.core.converter.ModelConverter;
+import io.swagger.v3.core.util.Yaml31;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.swagger.v3.oas.models.OpenAPI;
@@ -17,6 +18,8 @@ import io.swagger.v3.oas.models.media.Schema;
 import io.swagger.v3.oas.models.responses.ApiResponse;
 import io.swagger.v3.oas.models.security.SecurityRequirement;
 import io.swagger.v3.oas.models.security.SecurityScheme;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Currency;
@@ -26,10 +29,14 @@ import org.jspecify.annotations.Nullable;
 import org.springdoc.core.customizers.OpenApiCustomizer;
 import org.springdoc.core.customizers.OperationCustomizer;
 import org.springdoc.core.utils.SpringDocUtils;
+import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.io.ClassPathResource;
 import org.springframework.security.oauth2.jwt.Jwt;
 import org.springframework.util.StringUtils;
+import org.springframework.web.servlet.HandlerExceptionResolver;
+import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
 import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBody;
 
 /// Tells springdoc the conventions of our APIs, which it cannot read from a controller.
@@ -38,6 +45,14 @@ public class OpenApiAutoConfiguration {
 
     /// `tools/version` writes this.
     private static final String VERSION = "1.1.0-SNAPSHOT";
+
+    private static final String INTRODUCTION =
+            """
+            `docs/http-api.md` has the conventions and the main flows. Each operation names the \
+            roles of which its caller needs one. Every member has the role `CUSTOMER`, and no API \
+            key has it. Besides the problem codes that it names, each operation can answer %s.\
+            """
+                    .formatted(OperationDescriptions.inWords(DeclaredProblems.COMMON));
 
     static {
         // These come from the access token, and are no parameters of the API.
@@ -88,6 +103,30 @@ public class OpenApiAutoConfiguration {
         };
     }
 
+    @Bean
+    OpenApiCustomizer operationDescriptions(
+            @Qualifier("requestMappingHandlerMapping") RequestMappingHandlerMapping mappings) {
+        return new OperationDescriptions(mappings.getHandlerMethods());
+    }
+
+    @Bean
+    HandlerExceptionResolver undeclaredProblemLog() {
+        return new UndeclaredProblemLog();
+    }
+
+    @Bean
+    OpenApiCustomizer tasks() {
+        var file = new ClassPathResource("openapi-tasks.yaml", getClass().getClassLoader());
+        return document -> {
+            try {
+                document.addExtension(
+                        "x-tagGroups", Yaml31.mapper().readTree(file.getContentAsByteArray()));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        };
+    }
+
     /// Adds the access token, so that Swagger UI can send it, and the problem answer of every call.
     @Bean
     OpenApiCustomizer tokenAndProblems() {
@@ -102,8 +141,7 @@ public class OpenApiAutoConfiguration {
                                             new License()
                                                     .name("Apache-2.0")
                                                     .identifier("Apache-2.0"))
-                                    .description(
-                                            "Roles, limits and problem codes: docs/http-api.md"))
+                                    .description(INTRODUCTION))
                     .schemaRequirement("token", token)
                     .addSecurityItem(new SecurityRequirement().addList("token"))
                     .schema("Problem", problem())

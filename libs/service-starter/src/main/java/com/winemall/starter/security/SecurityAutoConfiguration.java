@@ -9,7 +9,7 @@ import com.winemall.tokens.Role;
 import com.winemall.tokens.TokenDecoder;
 import com.winemall.tokens.TokenProperties;
 import java.time.Clock;
-import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -36,6 +36,7 @@ import org.springframework.security.web.SecurityFilterChain;
 import org.springframework.security.web.authentication.AuthenticationEntryPointFailureHandler;
 import org.springframework.security.web.firewall.HttpFirewall;
 import org.springframework.security.web.firewall.StrictHttpFirewall;
+import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
 
 /// Makes a service a stateless resource server that answers with problem documents.
 @AutoConfiguration(
@@ -58,11 +59,17 @@ public class SecurityAutoConfiguration {
     }
 
     @Bean
+    AccessRules accessRules(
+            @Qualifier("requestMappingHandlerMapping") RequestMappingHandlerMapping mappings) {
+        return new AccessRules(mappings.getHandlerMethods());
+    }
+
+    @Bean
     SecurityFilterChain tokensOnly(
             HttpSecurity http,
             BearerTokenResolver tokens,
             ServiceKeys keys,
-            ObjectProvider<AccessRules> rules,
+            AccessRules rules,
             ProblemAnswers answers) {
         var refusal = unauthenticated(answers);
         var services = new ServicesOnly(keys);
@@ -78,10 +85,8 @@ public class SecurityAutoConfiguration {
                     requests.requestMatchers("/actuator/deadletters").access(services);
                     requests.requestMatchers("/actuator/**", "/v3/api-docs/**", "/error")
                             .permitAll();
-                    requests.requestMatchers("/audit/**").hasAnyRole("ADMIN", "AUDITOR");
-                    requests.requestMatchers("/dead-letters/**", "/repairs/**", "/database/**")
-                            .hasRole("ADMIN");
-                    rules.orderedStream().forEach(rule -> rule.apply(requests));
+                    rules.applyTo(requests, services);
+                    // What is left belongs to no controller. It gets 404, or is the live feed.
                     requests.requestMatchers("/api/**").hasRole("CUSTOMER");
                     requests.anyRequest().access(services);
                 })

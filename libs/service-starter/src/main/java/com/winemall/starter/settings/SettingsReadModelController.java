@@ -2,6 +2,8 @@ package com.winemall.starter.settings;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.winemall.starter.security.AccessRules;
+import jakarta.annotation.security.RolesAllowed;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -20,6 +22,7 @@ class SettingsReadModelController {
     }
 
     /// Answers 204 unless this instance knows a version after the given one.
+    @RolesAllowed(AccessRules.SERVICE)
     @GetMapping("/shop-settings")
     ResponseEntity<byte[]> newer(@RequestParam long after) {
         return readModel

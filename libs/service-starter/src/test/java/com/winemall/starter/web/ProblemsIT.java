@@ -9,6 +9,7 @@ import com.winemall.starter.Http;
 import com.winemall.starter.Http.Answer;
 import com.winemall.test.ServiceTest;
 import com.winemall.test.TestTokens;
+import com.winemall.test.UndeclaredProblems;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -266,8 +267,9 @@ class ProblemsIT {
 
     @Test
     void a_missing_resource_is_404_with_a_token() {
-        assertProblem(customer.get("/open/nowhere"), 404, "NOT_FOUND", "/open/nowhere");
-        assertProblem(stranger.get("/open/nowhere"), 404, "NOT_FOUND", "/open/nowhere");
+        assertProblem(customer.get("/api/nowhere"), 404, "NOT_FOUND", "/api/nowhere");
+        assertProblem(stranger.get("/api/nowhere"), 401, "UNAUTHENTICATED", "/api/nowhere");
+        assertProblem(stranger.asService().get("/nowhere"), 404, "NOT_FOUND", "/nowhere");
         assertProblem(stranger.get("/nowhere"), 401, "UNAUTHENTICATED", "/nowhere");
     }
 
@@ -369,6 +371,34 @@ class ProblemsIT {
 
         assertThat(answer.status()).isEqualTo(200);
         assertThat(answer.body()).isEqualTo("secret");
+    }
+
+    @Test
+    void an_operation_that_states_no_roles_is_closed_to_all() {
+        var admin = stranger.asService().withToken(TestTokens.admin(ANNA));
+
+        assertProblem(admin.get("/api/forgotten"), 403, "FORBIDDEN", "/api/forgotten");
+        assertProblem(stranger.get("/api/forgotten"), 401, "UNAUTHENTICATED", "/api/forgotten");
+    }
+
+    @Test
+    void access_is_decided_before_the_body_is_read() {
+        var answer = stranger.send("POST", "/effects", BodyPublishers.ofString("{"));
+
+        assertProblem(answer, 401, "UNAUTHENTICATED", "/effects");
+    }
+
+    @Test
+    void a_problem_code_that_its_operation_does_not_declare_is_reported() {
+        stranger.get("/api/problems/404/NOT_FOUND");
+        stranger.get("/api/problems/400/INVALID_REQUEST");
+        var answer = stranger.get("/api/problems/409/SURPRISE");
+
+        assertThat(answer.status()).isEqualTo(409);
+        assertThat(UndeclaredProblems.take())
+                .singleElement()
+                .asString()
+                .endsWith("code: GET /api/problems/{status}/{code} SURPRISE (409)");
     }
 
     @Test

@@ -14,10 +14,12 @@ import com.winemall.orchestrator.saga.StuckReasons;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.StrictBody;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.Size;
@@ -62,7 +64,17 @@ class SagaController {
         this.clock = clock;
     }
 
-    @Operation(summary = "Search the sagas")
+    @Operation(
+            summary = "Search the sagas",
+            description =
+                    """
+                    The newest saga comes first, and those that ended more than 90 days ago are not
+                    listed. `q` is an order's id or its last eight characters, a customer's or a
+                    product's id, a coupon code, or a part of a wine's name or of the reason for a
+                    cancellation. A line has `left`, its remaining quantity, once some of its
+                    bottles were cancelled or refunded.
+                    """)
+    @RolesAllowed("ADMIN")
     @GetMapping
     PageOf<SagaView> search(
             @RequestParam(required = false) @Nullable SagaState state,
@@ -89,21 +101,41 @@ class SagaController {
     }
 
     /// What is under way, and how orders ended in the last hour.
-    @Operation(summary = "Count the open sagas, and those that have just ended")
+    @Operation(
+            summary = "Count the open sagas, and those that have just ended",
+            description = "The sagas that ended are counted for each minute of the last hour.")
+    @RolesAllowed("ADMIN")
     @GetMapping("/summary")
     SagaSummary summary() {
         var now = clock.instant();
         return SagaSummary.of(queries.openSagas(now), endedSagas.lastHour(now));
     }
 
-    @Operation(summary = "Get the saga of an order, with its log")
+    @Operation(
+            summary = "Get the saga of an order, with its log",
+            description =
+                    """
+                    The messages of the log follow `docs/asyncapi.yaml`. After 90 days, the log has
+                    only the entries of the timeline.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes("404 ORDER_NOT_FOUND")
     @GetMapping("/{orderId}")
     SagaView find(@PathVariable UUID orderId) {
         return view(new OrderId(orderId));
     }
 
     /// What an action would do now.
-    @Operation(summary = "See what an action would do to a saga")
+    @Operation(
+            summary = "See what an action would do to a saga",
+            description =
+                    """
+                    Nothing changes. The answer has the state after `RETRY`, `CANCEL`, `PAUSE` or
+                    `RESUME`, the messages that the action `sends`, and the steps that it
+                    `undoesThen`.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes({"404 ORDER_NOT_FOUND", "409 WRONG_STATUS"})
     @GetMapping("/{orderId}/preview")
     PreviewView preview(
             Caller caller,
@@ -121,7 +153,15 @@ class SagaController {
         return PreviewView.of(action, decision);
     }
 
-    @Operation(summary = "Cancel an order at its saga")
+    @Operation(
+            summary = "Cancel an order at its saga",
+            description =
+                    """
+                    The customer gets `message`. `GET /api/sagas/{orderId}/preview` shows the effect
+                    beforehand. `WRONG_STATUS` has the saga's `state`.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes({"404 ORDER_NOT_FOUND", "409 WRONG_STATUS"})
     @PostMapping("/{orderId}/cancel")
     @ApiResponse(responseCode = "202", useReturnTypeSchema = true)
     ResponseEntity<SagaView> cancel(
@@ -129,7 +169,15 @@ class SagaController {
         return handle(caller, orderId, OperatorAction.CANCEL, reason.reason(), reason.message());
     }
 
-    @Operation(summary = "Send the pending command of a saga again")
+    @Operation(
+            summary = "Send the pending command of a saga again",
+            description =
+                    """
+                    `GET /api/sagas/{orderId}/preview` shows the effect beforehand. `WRONG_STATUS`
+                    has the saga's `state`.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes({"404 ORDER_NOT_FOUND", "409 WRONG_STATUS"})
     @PostMapping("/{orderId}/retry")
     @ApiResponse(responseCode = "202", useReturnTypeSchema = true)
     ResponseEntity<SagaView> retry(
@@ -139,7 +187,15 @@ class SagaController {
         return handle(caller, orderId, OperatorAction.RETRY, reasonOf(note), null);
     }
 
-    @Operation(summary = "Pause a saga")
+    @Operation(
+            summary = "Pause a saga",
+            description =
+                    """
+                    `GET /api/sagas/{orderId}/preview` shows the effect beforehand. `WRONG_STATUS`
+                    has the saga's `state`.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes({"404 ORDER_NOT_FOUND", "409 WRONG_STATUS"})
     @PostMapping("/{orderId}/pause")
     @ApiResponse(responseCode = "202", useReturnTypeSchema = true)
     ResponseEntity<SagaView> pause(
@@ -149,7 +205,15 @@ class SagaController {
         return handle(caller, orderId, OperatorAction.PAUSE, reasonOf(note), null);
     }
 
-    @Operation(summary = "Resume a saga")
+    @Operation(
+            summary = "Resume a saga",
+            description =
+                    """
+                    `GET /api/sagas/{orderId}/preview` shows the effect beforehand. `WRONG_STATUS`
+                    has the saga's `state`.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes({"404 ORDER_NOT_FOUND", "409 WRONG_STATUS"})
     @PostMapping("/{orderId}/resume")
     @ApiResponse(responseCode = "202", useReturnTypeSchema = true)
     ResponseEntity<SagaView> resume(

@@ -6,9 +6,12 @@ import com.winemall.orchestrator.saga.SagaQueries;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.Languages;
 import com.winemall.settings.ShopSettings;
+import com.winemall.starter.security.AccessRules;
 import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import io.swagger.v3.oas.annotations.Operation;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;
 import java.util.UUID;
@@ -33,7 +36,16 @@ class TimelineController {
         this.settings = settings;
     }
 
-    @Operation(summary = "Get the timeline of an order")
+    @Operation(
+            summary = "Get the timeline of an order",
+            description =
+                    """
+                    A customer can read only the timelines of their own orders. Each entry has the
+                    amount and the bottles as they were at its time. `detail` is in the member's
+                    language or, if that is not known, in the language of `Accept-Language`.
+                    """)
+    @RolesAllowed(AccessRules.ANY_TOKEN)
+    @ProblemCodes("404 ORDER_NOT_FOUND")
     @GetMapping("/api/orders/{id}/timeline")
     List<TimelineEntry> timeline(
             Caller caller,

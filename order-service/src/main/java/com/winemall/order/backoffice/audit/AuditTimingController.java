@@ -4,6 +4,8 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.audit.order.AuditTimingApi;
 import com.winemall.order.shop.ShippingStop;
+import com.winemall.starter.security.AccessRules;
+import jakarta.annotation.security.RolesAllowed;
 import java.time.Clock;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.web.bind.annotation.RestController;
@@ -21,6 +23,7 @@ class AuditTimingController implements AuditTimingApi {
         this.clock = clock;
     }
 
+    @RolesAllowed(AccessRules.SERVICE)
     @Override
     public AuditTiming timing() {
         return new AuditTiming(shippingStop.readyForAudit(), isReleaseStarting());

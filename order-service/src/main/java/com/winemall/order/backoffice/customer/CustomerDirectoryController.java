@@ -8,6 +8,7 @@ import com.winemall.starter.clients.api.DirectoryApi.Only;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import io.swagger.v3.oas.annotations.Operation;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
 import java.time.Instant;
@@ -36,7 +37,11 @@ class CustomerDirectoryController {
         this.buyers = buyers;
     }
 
-    @Operation(summary = "List the customers with what they have spent")
+    @Operation(
+            summary = "List the customers with what they have spent",
+            description =
+                    "`sort` is `NEWEST` by default. The answer is 503 while user-service is down.")
+    @RolesAllowed("SUPPORT")
     @GetMapping("/directory")
     PageOf<ListedCustomer> customerDirectory(
             CustomerFilter filter, @Valid Paging paging, HttpServletRequest request) {
@@ -57,7 +62,14 @@ class CustomerDirectoryController {
         return PageOf.of(rows(page, authorization), paging, matches.total());
     }
 
-    @Operation(summary = "Get what a customer has spent")
+    @Operation(
+            summary = "Get what a customer has spent",
+            description =
+                    """
+                    `spent` is what the customer has paid, less refunds and chargebacks. Test
+                    payments do not count once the shop is live.
+                    """)
+    @RolesAllowed("SUPPORT")
     @GetMapping("/{id}/spending")
     Spending customerSpending(@PathVariable UUID id) {
         return Spending.of(

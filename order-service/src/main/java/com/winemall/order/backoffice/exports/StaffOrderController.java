@@ -19,6 +19,7 @@ import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.enums.ParameterIn;
 import io.swagger.v3.oas.annotations.media.Schema;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Size;
@@ -53,11 +54,29 @@ class StaffOrderController {
 
     /// OpenAPI allows only one operation for each method and path, so this method shares its
     /// operation with [OrderController#own].
-    @GetMapping(produces = MediaType.APPLICATION_JSON_VALUE)
     @Operation(
             operationId = "orderList",
             tags = "Order",
-            summary = "List the customer's orders, or search all orders")
+            summary = "List the customer's orders, or search all orders",
+            description =
+                    """
+                    A member gets their own orders, newest first.
+
+                    With `scope=all`, which is only for staff and API keys, the list has all
+                    customers' orders with their `customerId`, oldest first. `newestFirst=true`
+                    reverses it. `q` is the id of an order, a customer, a product or an event, a
+                    coupon code, a tracking number, or a part of a wine's name. An order's number,
+                    which is the last eight characters of its id, and a tracking number are found
+                    with any separators, and also inside a longer text. `from` and `until` are the
+                    first and last day in the shop's zone.
+
+                    With `scope=all` and `Accept: text/csv`, the answer is a file of all matching
+                    orders. With the media type of `.xlsx`, it is a workbook with a sheet of the
+                    orders and a sheet of their lines. Requests for files refuse `newestFirst` and
+                    unknown parameters.
+                    """)
+    @RolesAllowed({"CELLAR", "SUPPORT", "ACCOUNTING"})
+    @GetMapping(produces = MediaType.APPLICATION_JSON_VALUE)
     @Parameter(
             name = "scope",
             in = ParameterIn.QUERY,
@@ -77,6 +96,7 @@ class StaffOrderController {
     }
 
     /// The file has all orders that match. If `after` is given, it starts after that order.
+    @RolesAllowed({"CELLAR", "SUPPORT", "ACCOUNTING"})
     @GetMapping(produces = "text/csv")
     ResponseEntity<StreamingResponseBody> csv(
             HttpServletRequest request, @Valid Filter filter, @Valid Paging paging) {
@@ -84,6 +104,7 @@ class StaffOrderController {
     }
 
     /// People read this file, so it is in the language of `Accept-Language`.
+    @RolesAllowed({"CELLAR", "SUPPORT", "ACCOUNTING"})
     @GetMapping(produces = XlsxWriter.TYPE)
     ResponseEntity<StreamingResponseBody> xlsx(
             Caller caller, HttpServletRequest request, @Valid Filter filter, @Valid Paging paging) {

@@ -10,6 +10,7 @@ import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.KnownParameters;
 import com.winemall.starter.web.ProblemException;
 import io.swagger.v3.oas.annotations.Operation;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -47,7 +48,18 @@ class SalesReportController {
     }
 
     /// @param limit the most rows of each list
-    @Operation(summary = "Report what was sold, by wine, customer, release and day")
+    @Operation(
+            summary = "Report what was sold, by wine, customer, release and day",
+            description =
+                    """
+                    All figures count as the payment statement does. The period is at most a year.
+                    `eventId` keeps only the orders of a release or an allocation, and then the
+                    period may be left out. Each list is cut to the `limit` rows with the highest
+                    `gross`. The limit is 100 by default, and at most 10,000. A former customer has
+                    no `name`. With the media type of `.xlsx`, the answer is a workbook with all
+                    rows.
+                    """)
+    @RolesAllowed({"SUPPORT", "ACCOUNTING"})
     @GetMapping(path = PATH, produces = MediaType.APPLICATION_JSON_VALUE)
     SalesReport sales(
             Caller caller,
@@ -59,6 +71,7 @@ class SalesReportController {
     }
 
     /// The workbook has all rows, and the lines of all payments and refunds.
+    @RolesAllowed({"SUPPORT", "ACCOUNTING"})
     @GetMapping(path = PATH, produces = XlsxWriter.TYPE)
     ResponseEntity<StreamingResponseBody> workbook(
             Caller caller, HttpServletRequest request, SalesFilter filter) {

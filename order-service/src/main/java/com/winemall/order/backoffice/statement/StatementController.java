@@ -7,6 +7,7 @@ import com.winemall.spreadsheets.XlsxWriter;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.KnownParameters;
 import io.swagger.v3.oas.annotations.Operation;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.LocalDate;
 import org.springframework.format.annotation.DateTimeFormat;
@@ -30,7 +31,16 @@ class StatementController {
     }
 
     /// Each payment and refund on the day that its money moved, their sums, and their lines.
-    @Operation(summary = "Download the statement of payments and refunds")
+    @Operation(
+            summary = "Download the statement of payments and refunds",
+            description =
+                    """
+                    The workbook covers at most a year. It lists each payment, refund, refund that
+                    staff paid, and chargeback on the day that its money moved, with net, VAT,
+                    gross, the country of the delivery address and the payment method. It also has
+                    their sums, their lines, and the money that staff have recorded.
+                    """)
+    @RolesAllowed({"SUPPORT", "ACCOUNTING"})
     @GetMapping(path = "/api/payments/statement", produces = XlsxWriter.TYPE)
     ResponseEntity<StreamingResponseBody> statement(
             Caller caller,

@@ -10,6 +10,8 @@ import com.winemall.order.orders.Orders;
 import com.winemall.order.orders.core.adjustments.Adjustment;
 import com.winemall.order.orders.core.fulfilment.DepartedUnits;
 import com.winemall.starter.clients.api.DepartureLookupApi;
+import com.winemall.starter.security.AccessRules;
+import jakarta.annotation.security.RolesAllowed;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,6 +37,7 @@ class DepartureLookupController implements DepartureLookupApi {
         this.jdbc = jdbc;
     }
 
+    @RolesAllowed(AccessRules.SERVICE)
     @Override
     public List<Departure> departures(DepartureLookup body) {
         List<Departure> departures = new ArrayList<>(ofSales(body));

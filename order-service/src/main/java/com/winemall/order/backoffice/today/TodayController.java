@@ -5,6 +5,7 @@ import com.winemall.order.backoffice.statement.MoneyMovements.Sales;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.spreadsheets.Days;
 import io.swagger.v3.oas.annotations.Operation;
+import jakarta.annotation.security.RolesAllowed;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -28,7 +29,14 @@ class TodayController {
         this.clock = clock;
     }
 
-    @Operation(summary = "Get the day's sales, and what is to be packed")
+    @Operation(
+            summary = "Get the day's sales, and what is to be packed",
+            description =
+                    """
+                    `sales` and `yesterday` have the sums that the payment statement has for that
+                    day in the shop's time zone.
+                    """)
+    @RolesAllowed({"CELLAR", "SUPPORT"})
     @GetMapping("/api/today")
     Today today() {
         var day = LocalDate.ofInstant(clock.instant(), settings.get().zone());

@@ -8,8 +8,10 @@ import com.winemall.settings.PostalCodeFormat;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.Problem;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import io.swagger.v3.oas.annotations.Operation;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.Size;
@@ -54,14 +56,21 @@ class AddressController {
         this.settings = settings;
     }
 
-    @Operation(summary = "List the addresses of the customer's earlier orders")
+    @Operation(
+            summary = "List the addresses of the customer's earlier orders",
+            description = "These are the last 10 different addresses.")
+    @RolesAllowed("CUSTOMER")
     @GetMapping("/api/addresses")
     List<EarlierAddress> earlier(Caller caller) {
         return earlier.of(caller.id());
     }
 
     /// The address is not offered again, until a new order has it.
-    @Operation(summary = "Stop listing an earlier address")
+    @Operation(
+            summary = "Stop listing an earlier address",
+            description = "The orders keep the address.")
+    @RolesAllowed("CUSTOMER")
+    @ProblemCodes("404 NOT_FOUND")
     @DeleteMapping("/api/addresses/{id}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void forget(Caller caller, @PathVariable UUID id) {
@@ -70,7 +79,15 @@ class AddressController {
         }
     }
 
-    @Operation(summary = "Get the countries that the shop sends to")
+    @Operation(
+            summary = "Get the countries that the shop sends to",
+            description =
+                    """
+                    Countries are given as ISO codes. An address in a country that is not among
+                    `countries`, or with a postal code that has no zone, gets `COUNTRY_NOT_SERVED`
+                    wherever it is given.
+                    """)
+    @RolesAllowed("CUSTOMER")
     @GetMapping("/api/addresses/rules")
     AddressRules rules() {
         return new AddressRules(
@@ -80,7 +97,20 @@ class AddressController {
     }
 
     /// A POST keeps the address out of the logs of proxies.
-    @Operation(summary = "Search for a postal address")
+    @Operation(
+            summary = "Search for a postal address",
+            description =
+                    """
+                    The answer has at most 10 addresses in the country that
+                    `GET /api/addresses/rules` names as `searchIn`. It is 404 if the shop has no
+                    such country.
+                    """)
+    @RolesAllowed("CUSTOMER")
+    @ProblemCodes({
+        "404 NOT_FOUND",
+        "422 ADDRESS_SEARCH_TOO_VAGUE",
+        "503 ADDRESS_SEARCH_UNAVAILABLE"
+    })
     @PostMapping("/api/addresses/searches")
     FoundAddresses find(@Valid @RequestBody AddressQuery body) {
         var directory =

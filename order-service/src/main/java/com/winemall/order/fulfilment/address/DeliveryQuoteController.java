@@ -9,9 +9,11 @@ import com.winemall.order.orders.core.fulfilment.FulfilmentRules;
 import com.winemall.order.orders.web.NewFulfilment;
 import com.winemall.order.orders.web.OrderAccess;
 import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -38,7 +40,16 @@ class DeliveryQuoteController {
     }
 
     /// A POST keeps the postal code out of the logs of proxies.
-    @Operation(summary = "Get the cost of delivery to a place")
+    @Operation(
+            summary = "Get the cost of delivery to a place",
+            description =
+                    """
+                    Give either the `bottles` and `subtotal` of a cart, in which a case counts as
+                    its bottles, or the `orderId` of an own unpaid order. The answer is
+                    `FULFILMENT_NOT_POSSIBLE` if the shop does not deliver.
+                    """)
+    @RolesAllowed("CUSTOMER")
+    @ProblemCodes({"404 ORDER_NOT_FOUND", "409 COUNTRY_NOT_SERVED", "409 FULFILMENT_NOT_POSSIBLE"})
     @PostMapping("/api/addresses/quotes")
     DeliveryQuote quote(Caller caller, @Valid @RequestBody DeliveryQuery body) {
         var today = rateAt(body);

@@ -14,18 +14,22 @@ import com.winemall.order.orders.core.returns.Withdrawal.Status;
 import com.winemall.order.orders.core.returns.WithdrawalPeriod;
 import com.winemall.order.orders.core.returns.WithdrawalRules;
 import com.winemall.order.orders.core.returns.WithdrawalRules.Outcome;
+import com.winemall.order.orders.web.CustomerAction;
 import com.winemall.order.orders.web.OrderAccess;
 import com.winemall.settings.CurrentSettings;
+import com.winemall.starter.security.AccessRules;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.Problem;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.StrictBody;
 import com.winemall.tokens.Role;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -76,7 +80,15 @@ class WithdrawalController {
         this.calendar = calendar;
     }
 
-    @Operation(summary = "List the returns of an order")
+    @Operation(
+            summary = "List the returns of an order",
+            description =
+                    """
+                    The order's customer and staff can read them. `until` is the deadline for
+                    further withdrawals.
+                    """)
+    @RolesAllowed(AccessRules.ANY_TOKEN)
+    @ProblemCodes("404 ORDER_NOT_FOUND")
     @GetMapping("/api/orders/{id}/withdrawals")
     OfOrder ofOrder(Caller caller, @PathVariable UUID id) {
         var order = OrderAccess.asCustomerOrStaff(orders, caller, id);
@@ -85,7 +97,18 @@ class WithdrawalController {
                 List.copyOf(withdrawals.of(Set.of(order.id()))));
     }
 
-    @Operation(summary = "Announce that bottles are given back")
+    @Operation(
+            summary = "Announce that bottles are given back",
+            description =
+                    """
+                    The order's customer asks to return wine that was shipped or collected. `reason`
+                    is `CHANGED_MIND` (the default), or one of the shop's faults: `DAMAGED`,
+                    `FAULTY` and `WRONG_WINE`. There is no deadline until the delivery is recorded.
+                    A mail confirms the withdrawal with its date and time.
+                    """)
+    @RolesAllowed("CUSTOMER")
+    @CustomerAction
+    @ProblemCodes({"403 CONFLICT_OF_INTEREST", "404 NOT_FOUND", "409 NOT_WITHDRAWABLE"})
     @PostMapping("/api/orders/{id}/withdrawals")
     @ResponseStatus(HttpStatus.CREATED)
     Withdrawal request(Caller caller, @PathVariable UUID id, @Valid @RequestBody Bottles body) {
@@ -106,7 +129,15 @@ class WithdrawalController {
     /// Lists the withdrawals of all customers for staff, the oldest first.
     ///
     /// @param awaited true for all whose bottles have not come back, whatever their status
-    @Operation(summary = "List the returns of all orders")
+    @Operation(
+            summary = "List the returns of all orders",
+            description =
+                    """
+                    The oldest withdrawal comes first, and `status` is `REQUESTED` by default.
+                    `awaited=true` lists all withdrawals whose bottles staff are still waiting for,
+                    including those that were refunded in advance.
+                    """)
+    @RolesAllowed({"CELLAR", "SUPPORT", "ACCOUNTING"})
     @GetMapping("/api/withdrawals")
     PageOf<Withdrawal> all(
             @RequestParam(defaultValue = "REQUESTED") Status status,
@@ -119,14 +150,36 @@ class WithdrawalController {
 
     /// Records that staff have received the bottles, or some of them, and refunds them unless that
     /// was done in advance.
-    @Operation(summary = "Receive returned bottles, and refund them")
+    @Operation(
+            summary = "Receive returned bottles, and refund them",
+            description =
+                    """
+                    The bottles are refunded less the `deduction`, unless that was done in advance.
+                    With a smaller `quantity`, the received bottles stay in the withdrawal with this
+                    id, and the others become a withdrawal of their own. `reason` corrects the
+                    customer's, but cannot change whose fault it was after a refund in advance.
+
+                    After a change of mind, the rest may lose its coupon or its free delivery, but
+                    it never costs more than keeping more of the bottles would. After a fault of the
+                    shop, the rest keeps both.
+                    """)
+    @RolesAllowed({"CELLAR", "SUPPORT"})
+    @ProblemCodes({"403 OWN_ORDER", "404 NOT_FOUND", "409 NOT_WITHDRAWABLE"})
     @PostMapping("/api/withdrawals/{id}/receipt")
     Withdrawal takeBack(@PathVariable UUID id, @Valid @RequestBody Receipt body) {
         return done(byStaff(id, it -> it.receive(id, body.toReceipt())));
     }
 
     /// The customer gets the reason by mail.
-    @Operation(summary = "Refuse a return")
+    @Operation(
+            summary = "Refuse a return",
+            description =
+                    """
+                    The withdrawal ends without a refund. The customer gets `message` by mail and in
+                    the timeline.
+                    """)
+    @RolesAllowed({"CELLAR", "SUPPORT"})
+    @ProblemCodes({"403 OWN_ORDER", "404 NOT_FOUND", "409 NOT_WITHDRAWABLE"})
     @PostMapping("/api/withdrawals/{id}/refusal")
     Withdrawal refuse(@PathVariable UUID id, @Valid @RequestBody Refusal body) {
         return done(byStaff(id, it -> it.refuse(id, body.message().strip())));
@@ -134,7 +187,15 @@ class WithdrawalController {
 
     /// The customer keeps the bottles. If staff call this, they refuse the return without giving a
     /// reason.
-    @Operation(summary = "End a return without a refund")
+    @Operation(
+            summary = "End a return without a refund",
+            description =
+                    """
+                    The order's customer or a member of staff can end it. If staff do, the customer
+                    is told of a refusal without a reason.
+                    """)
+    @RolesAllowed("CUSTOMER")
+    @ProblemCodes({"404 NOT_FOUND", "409 NOT_WITHDRAWABLE"})
     @DeleteMapping("/api/withdrawals/{id}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void end(Caller caller, @PathVariable UUID id) {

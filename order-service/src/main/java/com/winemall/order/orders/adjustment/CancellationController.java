@@ -8,11 +8,13 @@ import com.winemall.order.orders.core.CancellationOutcome;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderStatus;
 import com.winemall.order.orders.core.adjustments.AdjustOrder.Outcome;
+import com.winemall.order.orders.web.CustomerAction;
 import com.winemall.order.orders.web.OrderProblem;
 import com.winemall.order.orders.web.OrderView;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.InvalidField;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.StrictBody;
 import com.winemall.starter.web.idempotency.Idempotency;
@@ -22,6 +24,7 @@ import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
@@ -59,7 +62,34 @@ class CancellationController {
         this.idempotency = idempotency;
     }
 
-    @Operation(summary = "Cancel an order, or some of its bottles")
+    @Operation(
+            summary = "Cancel an order, or some of its bottles",
+            description =
+                    """
+                    The order's customer or `SUPPORT` can cancel. The answer has the order, even if
+                    it was already cancelled, and any payment is returned. If the customer cancels
+                    an added order and the rest of its box loses free delivery, that cost is kept
+                    back, and appears as `keptForBox`. A `message` from staff is mailed to the
+                    customer, and appears in the order as `cancellationMessage`. Their `reason`
+                    appears as `cancellationNote`, which only staff can read.
+
+                    With `lines`, the call is a partial cancellation, and only then does it use an
+                    `Idempotency-Key`. An unpaid order's total falls. For a paid order, the price of
+                    these bottles less their share of the discount is refunded, and `reason` and
+                    `message` belong to that refund. When staff cancel lines, the order keeps its
+                    coupon and its free delivery. When the customer does, the rest is checked again
+                    against the minimum amounts for both, and loses each benefit whose minimum it no
+                    longer reaches.
+
+                    The answer is `NOT_CANCELLABLE` once the order is `SHIPPING` or `COLLECTED`, if
+                    it has ended in another way, while a payment takes longer than 4 s, and for the
+                    customer once it is packed. A partial cancellation also gets it if the rest
+                    would cost too little to be charged or more than was paid, or if the customer
+                    would keep fewer than the order's `minimumBottles`.
+                    """)
+    @RolesAllowed({"CUSTOMER", "CELLAR", "SUPPORT"})
+    @CustomerAction
+    @ProblemCodes({"403 CONFLICT_OF_INTEREST", "404 ORDER_NOT_FOUND", "409 NOT_CANCELLABLE"})
     @PostMapping
     @TakesIdempotencyKey
     @ApiResponse(

@@ -5,12 +5,15 @@ import com.winemall.contracts.ReturnReason;
 import com.winemall.order.orders.OrderBatches;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.billing.Quote;
+import com.winemall.order.orders.web.NoStaffDecision;
 import com.winemall.order.orders.web.OrderProblem;
 import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.StrictBody;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
@@ -36,7 +39,17 @@ class QuoteController {
 
     /// The order's customer gets the amounts of a cancellation or a return, and staff those of a
     /// refund. Nothing changes.
-    @Operation(summary = "Get what an order would cost without some of its bottles")
+    @Operation(
+            summary = "Get what an order would cost without some of its bottles",
+            description =
+                    """
+                    Nothing changes. The order's customer learns what cancelling or returning these
+                    bottles would do, and staff learn what refunding them would do. `shortfall` is
+                    what the rest would cost beyond what was paid.
+                    """)
+    @RolesAllowed({"CUSTOMER", "CELLAR", "SUPPORT"})
+    @NoStaffDecision
+    @ProblemCodes("404 ORDER_NOT_FOUND")
     @PostMapping("/api/orders/{id}/quotes")
     QuoteView quote(Caller caller, @PathVariable UUID id, @Valid @RequestBody NewQuote body) {
         var lines = RequestedLine.toOrderLines(body.lines());

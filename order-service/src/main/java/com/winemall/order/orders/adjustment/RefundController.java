@@ -13,8 +13,10 @@ import com.winemall.order.orders.core.adjustments.Adjustment;
 import com.winemall.order.orders.core.refunds.RefundState;
 import com.winemall.order.orders.web.OrderAccess;
 import com.winemall.order.orders.web.OrderProblem;
+import com.winemall.starter.security.AccessRules;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.Problem;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.StrictBody;
 import com.winemall.starter.web.idempotency.Idempotency;
@@ -23,6 +25,7 @@ import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Min;
@@ -72,7 +75,40 @@ class RefundController {
         this.idempotency = idempotency;
     }
 
-    @Operation(summary = "Refund bottles or an amount")
+    @Operation(
+            summary = "Refund bottles or an amount",
+            description =
+                    """
+                    The refund is `PENDING` or `REFUNDED`, and its `delivery` is the part of the
+                    amount that is for the delivery. Only staff can read `reason`, and the customer
+                    gets `message`. The answer is `NOT_REFUNDABLE` if nothing was paid or the
+                    payment is disputed.
+
+                    Without `amount`, the refund is what the lines cost, plus the delivery cost if
+                    they are the last ones of their box. Without `lines`, the refund lowers the
+                    price of the wine `forProductId`, of the delivery with `forDelivery: true`, or
+                    else of the whole order. Such an amount stays with the bottles that are kept, so
+                    it lowers a later refund only if these cost less.
+
+                    Bottles that the customer is giving back are refunded first, which settles their
+                    withdrawal; `besideWithdrawals: true` says that the lines refer to other
+                    bottles. `returnReason` is the reason of a withdrawal, and applies to all lines.
+                    Without it, bottles that are being given back have the customer's reason, and
+                    others are the shop's fault. An `amount` that covers the lines in full also
+                    makes them the shop's fault.
+
+                    An order that has not left ends with its last lines, and is refunded in full.
+                    With `CHANGED_MIND`, the delivery that the rest of its box needs is kept back as
+                    `keptForBox`.
+                    """)
+    @RolesAllowed("SUPPORT")
+    @ProblemCodes({
+        "403 CONFLICT_OF_INTEREST",
+        "403 OWN_ORDER",
+        "404 ORDER_NOT_FOUND",
+        "409 NOT_REFUNDABLE",
+        "422 REFUND_TOO_LARGE"
+    })
     @PostMapping
     @TakesIdempotencyKey
     @ApiResponse(
@@ -132,7 +168,20 @@ class RefundController {
     /// The refunds of an order, for its customer and for staff.
     ///
     /// @param all whether to include the refund of the money that was left when the order ended
-    @Operation(summary = "List the refunds of an order")
+    @Operation(
+            summary = "List the refunds of an order",
+            description =
+                    """
+                    The order's customer and staff get the refunds that were made while the order
+                    continued. `all=true` adds the refund that was made when it ended. `status` is
+                    `PENDING` until the customer has the money, and becomes `PENDING` again if a
+                    refund fails later. `state` gives the reason, as `docs/payments.md` explains,
+                    and `settlement` says how staff paid the refund by another method. The refunds
+                    of an offline payment are `DUE` until staff record their settlement, or
+                    `SET_OFF` if money was missing.
+                    """)
+    @RolesAllowed(AccessRules.ANY_TOKEN)
+    @ProblemCodes("404 ORDER_NOT_FOUND")
     @GetMapping
     List<RefundView> refunds(
             Caller caller,

@@ -12,6 +12,7 @@ import com.winemall.order.orders.web.OrderView;
 import com.winemall.order.shop.UnclaimedStock;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.Problem;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.StrictBody;
 import com.winemall.starter.web.idempotency.Idempotency;
@@ -20,6 +21,7 @@ import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
@@ -62,7 +64,24 @@ class ReplacementController {
 
     /// The replacement is an order of its own, and is refused if the stock outside sales is too
     /// small. The saga then reserves its bottles in the background.
-    @Operation(summary = "Send bottles of an order again at no charge")
+    @Operation(
+            summary = "Send bottles of an order again at no charge",
+            description =
+                    """
+                    The answer is a new order that costs nothing, goes to the same place, and names
+                    this order in `replaces`. It is `NOT_REPLACEABLE` if the order has not left the
+                    shop or is on hold, or if the bottles are refunded, being returned or being
+                    replaced. `NO_STOCK_TO_REPLACE` has `productId` and `available`, the units that
+                    are free of orders, backorders and sales.
+                    """)
+    @RolesAllowed("SUPPORT")
+    @ProblemCodes({
+        "403 CONFLICT_OF_INTEREST",
+        "403 OWN_ORDER",
+        "404 ORDER_NOT_FOUND",
+        "409 NOT_REPLACEABLE",
+        "409 NO_STOCK_TO_REPLACE"
+    })
     @PostMapping
     @TakesIdempotencyKey
     @ApiResponse(
@@ -102,7 +121,11 @@ class ReplacementController {
         };
     }
 
-    @Operation(summary = "List the replacements of an order")
+    @Operation(
+            summary = "List the replacements of an order",
+            description = "Each replacement is an order that names this one in `replaces`.")
+    @RolesAllowed({"CELLAR", "SUPPORT", "ACCOUNTING"})
+    @ProblemCodes("404 ORDER_NOT_FOUND")
     @GetMapping
     List<OrderView> replacements(@PathVariable UUID id) {
         var order = orders.find(new OrderId(id)).orElseThrow(() -> OrderProblem.notFound(id));

@@ -15,8 +15,10 @@ import com.winemall.starter.database.dataloss.DataLosses;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.Problem;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import io.swagger.v3.oas.annotations.Operation;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import java.time.Instant;
@@ -60,7 +62,16 @@ class ChangedOrderController {
     }
 
     /// @param cursor of the previous answer; absent or empty to begin with all orders
-    @Operation(summary = "List the orders that have changed since a cursor")
+    @Operation(
+            summary = "List the orders that have changed since a cursor",
+            description =
+                    """
+                    Without a cursor, the feed begins with all orders. `size` is at most 100. A
+                    cursor gets `CURSOR_INVALIDATED` after a restore of the database.
+                    `docs/integrations.md` says how a program follows the feed.
+                    """)
+    @RolesAllowed({"CELLAR", "SUPPORT", "ACCOUNTING"})
+    @ProblemCodes("410 CURSOR_INVALIDATED")
     @GetMapping("/api/orders/changes")
     ChangedOrders changes(
             Caller caller,

@@ -2,6 +2,7 @@ package com.winemall.order.orders.changes;
 
 import com.winemall.contracts.OrderId;
 import io.swagger.v3.oas.annotations.Operation;
+import jakarta.annotation.security.RolesAllowed;
 import java.util.List;
 import java.util.UUID;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -17,7 +18,10 @@ class StaffActionController {
         this.actions = actions;
     }
 
-    @Operation(summary = "List who has changed an order")
+    @Operation(
+            summary = "List who has changed an order",
+            description = "These are the last 200 changes by staff and API keys, newest first.")
+    @RolesAllowed({"CELLAR", "SUPPORT", "ACCOUNTING"})
     @GetMapping("/api/orders/{id}/actions")
     List<StaffAction> actions(@PathVariable UUID id) {
         return actions.newestFirst(new OrderId(id));

@@ -3,9 +3,11 @@ package com.winemall.order.orders.leaving;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.user.Contact;
 import com.winemall.starter.web.CommonProblem;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.annotation.security.RolesAllowed;
 import java.util.UUID;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -22,7 +24,15 @@ class FormerContactController {
     }
 
     /// The shop has it only while it may owe the customer money.
-    @Operation(summary = "Get the contact of a customer who has deleted the account")
+    @Operation(
+            summary = "Get the contact of a customer who has deleted the account",
+            description =
+                    """
+                    The contact is kept only while a paid order has not arrived, a return is open,
+                    or a refund is open or can still fail.
+                    """)
+    @RolesAllowed("SUPPORT")
+    @ProblemCodes("404 NOT_FOUND")
     @GetMapping("/api/customers/{id}/contact")
     Contact contact(@PathVariable UUID id) {
         return contacts.of(new CustomerId(id))

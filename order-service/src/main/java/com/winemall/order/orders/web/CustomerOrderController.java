@@ -11,12 +11,14 @@ import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.idempotency.TakesIdempotencyKey;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
 import java.net.URI;
@@ -56,7 +58,8 @@ class CustomerOrderController {
     }
 
     /// Lists the customer's orders, the newest first.
-    @Operation(summary = "List a customer's orders")
+    @Operation(summary = "List a customer's orders", description = "The newest order comes first.")
+    @RolesAllowed("SUPPORT")
     @GetMapping
     PageOf<OrderView> list(@PathVariable UUID id, @Valid Paging paging) {
         var customer = new CustomerId(id);
@@ -66,7 +69,29 @@ class CustomerOrderController {
     }
 
     /// The order only sets wine aside. The customer gets a mail, and accepts the terms by paying.
-    @Operation(summary = "Place an order for a customer who calls")
+    @Operation(
+            summary = "Place an order for a customer who calls",
+            description =
+                    """
+                    This works like `POST /api/orders`, but without `termsVersion`, `confirmedAge`
+                    and `Prefer`. The order belongs to the customer, names the member of staff in
+                    `placedBy`, and has the same time to pay as a served backorder.
+                    `EMAIL_NOT_CONFIRMED` and `ADULT_CHECK_REQUIRED` are about the customer.
+                    """)
+    @RolesAllowed("SUPPORT")
+    @ProblemCodes({
+        "403 ADULT_CHECK_REQUIRED",
+        "403 EMAIL_NOT_CONFIRMED",
+        "403 OWN_ORDER",
+        "404 CUSTOMER_NOT_FOUND",
+        "409 COUNTRY_NOT_SERVED",
+        "409 FULFILMENT_NOT_POSSIBLE",
+        "409 ORDERING_PAUSED",
+        "409 RESERVATION_LIMIT_REACHED",
+        "409 SHOP_CLOSED",
+        "409 UNPAID_LIMIT_REACHED",
+        "503 SELLING_STOPPED"
+    })
     @PostMapping
     @TakesIdempotencyKey
     @ApiResponse(

@@ -20,11 +20,13 @@ import com.winemall.order.shop.TermsVersions;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.StrictBody;
 import com.winemall.tokens.Role;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -85,7 +87,41 @@ class DirectPaymentController {
     /// The order stays NOTPAYED, and its bottles are kept until its new deadline. Choosing again
     /// does not move that deadline. Support can choose for a customer, whatever that customer's
     /// groups and limits are. The customer's e-mail address has to be confirmed.
-    @Operation(summary = "Choose to pay at pick-up or by transfer")
+    @Operation(
+            summary = "Choose to pay at pick-up or by transfer",
+            description =
+                    """
+                    The order's customer or `SUPPORT` chooses an offline payment, `AT_PICKUP` or
+                    `TRANSFER`, and the order stays `NOTPAYED`. With `AT_PICKUP` the customer gets
+                    `pickupCode`, and the order cannot be sent. Groups and limits do not bind
+                    `SUPPORT`. After five choices, the answer is `WAY_NOT_OFFERED`.
+
+                    Only the first choice moves `paymentDueAt`, and extensions are refused
+                    afterwards. The answer is 503 until the stock is held for longer. That choice
+                    needs a confirmed e-mail address: without one, the customer gets
+                    `EMAIL_NOT_CONFIRMED`, and `SUPPORT` gets `CUSTOMER_NOT_CONFIRMED`.
+                    """)
+    @RolesAllowed({"CUSTOMER", "CELLAR", "SUPPORT"})
+    @CustomerAction
+    @ProblemCodes({
+        "403 CONFLICT_OF_INTEREST",
+        "403 EMAIL_NOT_CONFIRMED",
+        "404 ORDER_NOT_FOUND",
+        "409 COUNTRY_NOT_SERVED",
+        "409 CUSTOMER_NOT_CONFIRMED",
+        "409 FULFILMENT_MISSING",
+        "409 FULFILMENT_NOT_POSSIBLE",
+        "409 NOT_PAYABLE",
+        "409 ORDERING_PAUSED",
+        "409 RESERVATION_LIMIT_REACHED",
+        "409 SHOP_CLOSED",
+        "409 TOTAL_ROSE",
+        "409 UNPAID_LIMIT_REACHED",
+        "409 WAY_NOT_OFFERED",
+        "410 PAYMENT_WINDOW_CLOSED",
+        "503 PAYMENT_UNAVAILABLE",
+        "503 SELLING_STOPPED"
+    })
     @PutMapping("/api/orders/{id}/way-to-pay")
     OrderView choose(
             Caller caller, @PathVariable UUID id, @Valid @RequestBody PaymentMethodChoice body) {

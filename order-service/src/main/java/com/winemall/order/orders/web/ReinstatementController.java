@@ -18,9 +18,11 @@ import com.winemall.order.shop.UnclaimedStock;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.Problem;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.StrictBody;
 import io.swagger.v3.oas.annotations.Operation;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.NotNull;
@@ -77,7 +79,30 @@ class ReinstatementController {
     /// Moves the order's money to a new order with the same wines and prices, and answers with that
     /// one after waiting a few seconds for its payment. It takes only bottles that no order, queue
     /// or sale claims. A repeated call answers with the same order.
-    @Operation(summary = "Fill a lapsed order whose money has come late")
+    @Operation(
+            summary = "Fill a lapsed order whose money has come late",
+            description =
+                    """
+                    The answer comes after up to 5 s, and is a new order that has the wines, prices
+                    and money of the lapsed one. Read its `status`, because the saga can refuse it.
+                    `directPayment.reinstatedAs` and `reinstates` link the two, and a repeated call
+                    answers with the same order.
+
+                    A refusal records nothing. A wine that is off sale causes
+                    `NO_STOCK_TO_REINSTATE`, too. The answer is `NOT_REINSTATABLE` if the order has
+                    not lapsed within the last 30 days, is on hold or is not covered by its money,
+                    if the stock cannot be looked up, or if its customer's account is deleted or
+                    blocked.
+                    """)
+    @RolesAllowed({"CELLAR", "SUPPORT"})
+    @ProblemCodes({
+        "403 CONFLICT_OF_INTEREST",
+        "403 OWN_ORDER",
+        "404 ORDER_NOT_FOUND",
+        "409 NOT_REINSTATABLE",
+        "409 NO_STOCK_TO_REINSTATE",
+        "503 SELLING_STOPPED"
+    })
     @PostMapping("/api/orders/{id}/reinstatement")
     OrderView reinstate(
             Caller caller, @PathVariable UUID id, @Valid @RequestBody Reinstatement body) {

@@ -4,6 +4,7 @@ import com.winemall.audit.order.RepublishedEvent;
 import com.winemall.audit.order.RepublishedEventApi;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.OrderBatches;
+import jakarta.annotation.security.RolesAllowed;
 import java.util.List;
 import java.util.UUID;
 import org.springframework.web.bind.annotation.RestController;
@@ -17,6 +18,7 @@ class RepublishedEventController implements RepublishedEventApi {
         this.batches = batches;
     }
 
+    @RolesAllowed("ADMIN")
     @Override
     public List<RepublishedEvent> events(UUID id) {
         return batches

@@ -6,9 +6,11 @@ import com.winemall.order.orders.RaisedLimits;
 import com.winemall.order.orders.RaisedLimits.RaisedLimit;
 import com.winemall.order.shop.Members;
 import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
@@ -50,14 +52,25 @@ class UnpaidLimitController {
         this.clock = clock;
     }
 
-    @Operation(summary = "Get how many unpaid bottles a customer may have")
+    @Operation(
+            summary = "Get how many unpaid bottles a customer may have",
+            description =
+                    """
+                    The limit applies to the bottles of all unpaid orders, and 0 means that there is
+                    none. Orders that staff place or grant may exceed it.
+                    """)
+    @RolesAllowed("SUPPORT")
     @GetMapping
     UnpaidLimit find(@PathVariable UUID id) {
         return new UnpaidLimit(
                 limits.unpaidBottlesMax(), raised.of(new CustomerId(id)).orElse(null));
     }
 
-    @Operation(summary = "Raise a customer's limit of unpaid bottles")
+    @Operation(
+            summary = "Raise a customer's limit of unpaid bottles",
+            description = "The new limit has to be above the shop's limit.")
+    @RolesAllowed("ADMIN")
+    @ProblemCodes("404 CUSTOMER_NOT_FOUND")
     @PutMapping
     UnpaidLimit raise(
             Caller caller,
@@ -84,7 +97,10 @@ class UnpaidLimitController {
         return find(id);
     }
 
-    @Operation(summary = "Apply the shop's limit of unpaid bottles to a customer again")
+    @Operation(
+            summary = "Apply the shop's limit of unpaid bottles to a customer again",
+            description = "The customer's raised limit is removed.")
+    @RolesAllowed("ADMIN")
     @DeleteMapping
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void reset(Caller caller, @PathVariable UUID id) {

@@ -9,9 +9,11 @@ import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.Problem;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.StrictBody;
 import io.swagger.v3.oas.annotations.Operation;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
 import java.util.UUID;
@@ -42,7 +44,14 @@ class DisputeController {
     }
 
     /// The open disputes, or all of one order.
-    @Operation(summary = "List disputed payments")
+    @Operation(
+            summary = "List disputed payments",
+            description =
+                    """
+                    The call lists the open disputes with the nearest deadline first or, with
+                    `orderId`, all disputes of that order.
+                    """)
+    @RolesAllowed({"SUPPORT", "ACCOUNTING"})
     @GetMapping("/api/payments/disputes")
     PageOf<Disputes.OfOrder> list(
             @RequestParam(required = false) @Nullable UUID orderId, @Valid Paging paging) {
@@ -54,7 +63,14 @@ class DisputeController {
     }
 
     /// Records what the bank has decided, for providers that do not report it.
-    @Operation(summary = "Record the bank's decision about a dispute")
+    @Operation(
+            summary = "Record the bank's decision about a dispute",
+            description =
+                    """
+                    This records `LOST` or `CLOSED` if the provider does not report the decision.
+                    """)
+    @RolesAllowed("SUPPORT")
+    @ProblemCodes({"403 OWN_ORDER", "409 NOT_DISPUTED"})
     @PostMapping("/api/payments/disputes/{orderId}/decision")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void decide(Caller caller, @PathVariable UUID orderId, @Valid @RequestBody Decision body) {

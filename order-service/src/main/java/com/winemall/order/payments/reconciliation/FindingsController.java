@@ -2,6 +2,7 @@ package com.winemall.order.payments.reconciliation;
 
 import com.winemall.audit.order.Doubts;
 import com.winemall.audit.order.DoubtsApi;
+import jakarta.annotation.security.RolesAllowed;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
@@ -15,6 +16,7 @@ class FindingsController implements DoubtsApi {
         this.inDoubt = inDoubt;
     }
 
+    @RolesAllowed({"ADMIN", "AUDITOR"})
     @Override
     @ResponseStatus(HttpStatus.NO_CONTENT)
     public void replace(Doubts doubts) {

@@ -20,6 +20,7 @@ import com.winemall.order.orders.core.payments.PaymentProvider.Refunded;
 import com.winemall.order.orders.core.payments.PaymentProvider.Released;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
+import jakarta.annotation.security.RolesAllowed;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
@@ -45,6 +46,7 @@ class OrderRepairController implements OrderRepairApi {
         this.lostOrders = lostOrders;
     }
 
+    @RolesAllowed("ADMIN")
     @Override
     public OrderAndMoney find(UUID id) {
         var intent = intentOf(id);
@@ -53,6 +55,7 @@ class OrderRepairController implements OrderRepairApi {
                 intent == null ? 0 : intent.atProvider());
     }
 
+    @RolesAllowed("ADMIN")
     @Override
     @ResponseStatus(HttpStatus.NO_CONTENT)
     public void keep(UUID id, KeepOrder body) {
@@ -66,6 +69,7 @@ class OrderRepairController implements OrderRepairApi {
         }
     }
 
+    @RolesAllowed("ADMIN")
     @Override
     @ResponseStatus(HttpStatus.NO_CONTENT)
     public void end(UUID id, EndOrder body) {

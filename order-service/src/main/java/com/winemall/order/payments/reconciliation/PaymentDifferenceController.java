@@ -4,6 +4,7 @@ import com.winemall.order.payments.reconciliation.PaymentDifferences.Listed;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import io.swagger.v3.oas.annotations.Operation;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
@@ -17,7 +18,11 @@ class PaymentDifferenceController {
         this.differences = differences;
     }
 
-    @Operation(summary = "List the payments that differ from the provider's ledger")
+    @Operation(
+            summary = "List the payments that differ from the provider's ledger",
+            description =
+                    "`id` is the id of the order. A difference is listed until it is settled.")
+    @RolesAllowed({"SUPPORT", "ACCOUNTING"})
     @GetMapping("/api/payments/differences")
     PageOf<Listed> list(@Valid Paging paging) {
         var page = differences.list(paging.after(), paging.offset(), paging.size());

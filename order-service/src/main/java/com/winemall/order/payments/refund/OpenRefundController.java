@@ -7,9 +7,11 @@ import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.Problem;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.StrictBody;
 import io.swagger.v3.oas.annotations.Operation;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.Size;
@@ -41,7 +43,10 @@ class OpenRefundController {
         this.calls = calls;
     }
 
-    @Operation(summary = "List the refunds that customers wait for")
+    @Operation(
+            summary = "List the refunds that customers wait for",
+            description = "The oldest refund comes first.")
+    @RolesAllowed({"SUPPORT", "ACCOUNTING"})
     @GetMapping
     PageOf<Refund> list(
             @RequestParam(required = false) @Nullable RefundState state, @Valid Paging paging) {
@@ -53,14 +58,26 @@ class OpenRefundController {
     }
 
     /// Asks the provider once more.
-    @Operation(summary = "Ask the provider for a failed refund again")
+    @Operation(
+            summary = "Ask the provider for a failed refund again",
+            description = "The provider is asked once more, and the answer has the refund.")
+    @RolesAllowed("SUPPORT")
+    @ProblemCodes({"403 OWN_ORDER", "404 REFUND_NOT_FOUND", "409 REFUND_NOT_FAILED"})
     @PostMapping("/{id}/retry")
     Refund retry(@PathVariable UUID id) {
         return calls.change(find(id), rules -> rules.retry(id)).orElseThrow(() -> notFailed(id));
     }
 
     /// Records that staff have paid it in another way, and tells the customer.
-    @Operation(summary = "Record that staff have paid a refund in another way")
+    @Operation(
+            summary = "Record that staff have paid a refund in another way",
+            description =
+                    """
+                    The refund has to be `FAILED` or `DUE`. The customer can read the text of
+                    `settlement`.
+                    """)
+    @RolesAllowed("SUPPORT")
+    @ProblemCodes({"403 OWN_ORDER", "404 REFUND_NOT_FOUND", "409 REFUND_NOT_FAILED"})
     @PostMapping("/{id}/settlement")
     Refund settle(Caller caller, @PathVariable UUID id, @Valid @RequestBody Settlement body) {
         var words = body.settlement().strip();

@@ -4,6 +4,7 @@ import com.winemall.order.orders.SecondPayments;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import io.swagger.v3.oas.annotations.Operation;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
@@ -19,7 +20,13 @@ class SecondPaymentController {
 
     /// The shop refunds such a charge by itself as soon as the provider reports it.
     @Operation(
-            summary = "List the online charges of orders that were paid at pick-up or by transfer")
+            summary = "List the online charges of orders that were paid at pick-up or by transfer",
+            description =
+                    """
+                    `state` is `REFUNDING`, `REFUNDED`, or `FAILED` if staff have to refund the
+                    charge at the provider.
+                    """)
+    @RolesAllowed({"SUPPORT", "ACCOUNTING"})
     @GetMapping("/api/payments/second-payments")
     PageOf<SecondPayments.Listed> list(@Valid Paging paging) {
         paging.refuseAfter();

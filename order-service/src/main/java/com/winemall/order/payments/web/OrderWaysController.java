@@ -7,8 +7,10 @@ import com.winemall.order.orders.web.OrderAccess;
 import com.winemall.settings.BankAccount;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.ProblemCodes;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
+import jakarta.annotation.security.RolesAllowed;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
@@ -30,7 +32,17 @@ class OrderWaysController {
         this.settings = settings;
     }
 
-    @Operation(summary = "List the payment methods that the caller may use for an order")
+    @Operation(
+            summary = "List the payment methods that the caller may use for an order",
+            description =
+                    """
+                    These are the payment methods that the shop and the order's sale offer to its
+                    customer, with the time to pay in each. `account` is present if a transfer is
+                    offered or was chosen. Paying with any other method gets `WAY_NOT_OFFERED` with
+                    `ways`.
+                    """)
+    @RolesAllowed("CUSTOMER")
+    @ProblemCodes("404 ORDER_NOT_FOUND")
     @GetMapping("/api/orders/{id}/ways-to-pay")
     OrderPaymentMethods list(Caller caller, @PathVariable UUID id) {
         var order = OrderAccess.asCustomer(orders, caller, id);

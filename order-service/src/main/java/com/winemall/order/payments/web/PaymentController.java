@@ -19,6 +19,7 @@ import com.winemall.order.orders.core.payments.PaymentProvider.NotDone;
 import com.winemall.order.orders.core.payments.PaymentProvider.PaymentPage;
 import com.winemall.order.orders.core.payments.PaymentToken;
 import com.winemall.order.orders.web.AvailablePaymentMethods;
+import com.winemall.order.orders.web.CustomerAction;
 import com.winemall.order.orders.web.NewFulfilment;
 import com.winemall.order.orders.web.OrderProblem;
 import com.winemall.order.orders.web.OrderView;
@@ -27,10 +28,12 @@ import com.winemall.order.shop.DataLossGate;
 import com.winemall.order.shop.TermsVersions;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.StrictBody;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
@@ -89,7 +92,35 @@ class PaymentController {
 
     /// Returns the page at which the customer pays. The order's total is charged, whatever amount
     /// the browser comes back with.
-    @Operation(summary = "Begin a payment at the provider's page")
+    @Operation(
+            summary = "Begin a payment at the provider's page",
+            description =
+                    """
+                    Only the order's customer can pay. `fulfilment` is the body of
+                    `PUT /api/orders/{id}/fulfilment`, and is checked and stored in the same way
+                    before the amount is fixed. It stays stored after `PAYMENT_UNAVAILABLE`.
+
+                    The browser goes to `url` to pay. If the provider needs a script, `url` is
+                    `/pay/{id}`, and `parameters` are for that script. The browser returns to
+                    `/orders/{id}?paymentKey=…&amount=…`, and `paymentKey` is the `token` for
+                    `POST /api/orders/{id}/payment`.
+                    """)
+    @RolesAllowed("CUSTOMER")
+    @CustomerAction
+    @ProblemCodes({
+        "403 CONFLICT_OF_INTEREST",
+        "404 ORDER_NOT_FOUND",
+        "409 COUNTRY_NOT_SERVED",
+        "409 FULFILMENT_MISSING",
+        "409 FULFILMENT_NOT_POSSIBLE",
+        "409 NOT_PAYABLE",
+        "409 PAYMENTS_NOT_SET_UP",
+        "409 TOTAL_ROSE",
+        "409 WAY_NOT_OFFERED",
+        "410 PAYMENT_WINDOW_CLOSED",
+        "503 PAYMENT_UNAVAILABLE",
+        "503 SELLING_STOPPED"
+    })
     @PostMapping("/api/orders/{id}/payment-sessions")
     @ResponseStatus(HttpStatus.CREATED)
     PaymentSession start(
@@ -144,7 +175,45 @@ class PaymentController {
 
     /// Pays an order. The answer waits a few seconds for the capture; 202 means that it is still
     /// under way.
-    @Operation(summary = "Pay an order")
+    @Operation(
+            summary = "Pay an order",
+            description =
+                    """
+                    Only the order's customer can pay. The answer is 200 with the order in
+                    `PREPARING`, or 202 with the order in `PAYING` if committing the stock and
+                    taking the money last longer than 5 s. After 402 and 503, the customer may try
+                    again. A refusal that is about the order includes its `orderStatus`.
+
+                    - `PAYMENT_DECLINED` has `noMoneyMoved: true` if the provider has confirmed that
+                      nothing was charged.
+                    - `PAYMENT_ACTION_REQUIRED` has the `url` at which the customer has to confirm
+                      the payment first.
+                    - `TOTAL_ROSE` changes nothing, and means that the total is higher than
+                      `shownTotal`, the amount that the customer agreed to.
+                    - `FULFILMENT_MISSING` means that the shop only delivers, and the order has no
+                      address.
+                    - `PAYMENTS_NOT_SET_UP` means that the shop has no payment provider.
+                    - `SERVICE_UNAVAILABLE` has `behindOtherPayments: true` if the request has
+                      waited 5 s behind other payments, or while another order of its box is
+                      `PAYING`.
+                    """)
+    @RolesAllowed("CUSTOMER")
+    @CustomerAction
+    @ProblemCodes({
+        "402 PAYMENT_ACTION_REQUIRED",
+        "402 PAYMENT_DECLINED",
+        "403 CONFLICT_OF_INTEREST",
+        "404 ORDER_NOT_FOUND",
+        "409 FULFILMENT_MISSING",
+        "409 FULFILMENT_NOT_POSSIBLE",
+        "409 NOT_PAYABLE",
+        "409 PAYMENTS_NOT_SET_UP",
+        "409 TOTAL_ROSE",
+        "409 WAY_NOT_OFFERED",
+        "410 PAYMENT_WINDOW_CLOSED",
+        "503 PAYMENT_UNAVAILABLE",
+        "503 SELLING_STOPPED"
+    })
     @PostMapping("/api/orders/{id}/payment")
     @ApiResponse(responseCode = "200", description = "PREPARING", useReturnTypeSchema = true)
     @ApiResponse(responseCode = "202", description = "Still PAYING", useReturnTypeSchema = true)

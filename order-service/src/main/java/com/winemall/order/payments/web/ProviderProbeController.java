@@ -7,6 +7,7 @@ import com.winemall.settings.ProviderStatus.State;
 import com.winemall.settings.Providers;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.annotation.security.RolesAllowed;
 import java.time.Clock;
 import java.time.Duration;
 import org.springframework.core.env.Environment;
@@ -31,7 +32,10 @@ class ProviderProbeController {
         this.clock = clock;
     }
 
-    @Operation(summary = "Ask the payment provider whether it accepts the shop's key")
+    @Operation(
+            summary = "Ask the payment provider whether it accepts the shop's key",
+            description = "`state` is `WORKS`, `NOT_SET_UP`, `KEY_REFUSED` or `NO_ANSWER`.")
+    @RolesAllowed("ADMIN")
     @GetMapping("/api/opening/payments")
     ProviderStatus askProvider() {
         if (!provider.isSetUp()) {

@@ -7,9 +7,10 @@ import com.winemall.order.orders.core.payments.PaymentProvider.DisputeOpened;
 import com.winemall.order.orders.core.payments.PaymentProvider.Irrelevant;
 import com.winemall.order.orders.core.payments.PaymentProvider.Unknown;
 import com.winemall.order.orders.web.OrderProblem;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.security.SecurityRequirements;
+import jakarta.annotation.security.PermitAll;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -36,8 +37,15 @@ class PaymentNotificationController {
         this.notices = notices;
     }
 
-    @Operation(summary = "Receive a signed webhook of the payment provider")
-    @SecurityRequirements
+    @Operation(
+            summary = "Receive a signed webhook of the payment provider",
+            description =
+                    """
+                    The request has no token. A webhook with a wrong signature changes nothing.
+                    After a 503, the provider sends it again.
+                    """)
+    @PermitAll
+    @ProblemCodes({"401 BAD_SIGNATURE", "503 PAYMENT_UNAVAILABLE"})
     @PostMapping("/api/payments/notifications")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void receive(

@@ -17,7 +17,9 @@ import com.winemall.order.sales.web.SaleViews;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
+import com.winemall.starter.web.ProblemCodes;
 import io.swagger.v3.oas.annotations.Operation;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
 import java.time.Clock;
 import java.time.Instant;
@@ -63,7 +65,15 @@ class AllocationController {
 
     /// Lists the allocations that were offered to the customer, the newest first, including those
     /// that have ended.
-    @Operation(summary = "List the customer's shares of allocations")
+    @Operation(
+            summary = "List the customer's shares of allocations",
+            description =
+                    """
+                    The newest allocation comes first, and its `status` is `OPEN`, `GRANTING` or
+                    `CLOSED`. `items` has the wines that were offered to the customer so far. The
+                    customer orders a share with `POST /api/events/{id}/entries`.
+                    """)
+    @RolesAllowed("CUSTOMER")
     @GetMapping("/me")
     List<OwnAllocation> mine(Caller caller) {
         return allocations.offeredTo(caller.id()).stream()
@@ -121,7 +131,14 @@ class AllocationController {
                 : Stage.CLOSED;
     }
 
-    @Operation(summary = "List all allocations")
+    @Operation(
+            summary = "List all allocations",
+            description =
+                    """
+                    `GET /api/events` does not list allocations. `docs/architecture.md` explains
+                    their statuses.
+                    """)
+    @RolesAllowed("ADMIN")
     @GetMapping
     PageOf<AllocationView> list(@Valid Paging paging) {
         return PageOf.of(
@@ -136,13 +153,31 @@ class AllocationController {
                 .map(allocation -> AllocationView.of(allocation, _ -> null));
     }
 
-    @Operation(summary = "Get an allocation")
+    @Operation(
+            summary = "Get an allocation",
+            description =
+                    """
+                    `items` has each wine, and the allocation is `OPEN` if one of its wines is.
+                    `docs/architecture.md` explains the statuses.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes("404 EVENT_NOT_FOUND")
     @GetMapping("/{id}")
     AllocationView one(@PathVariable UUID id) {
         return view(known.allocation(id));
     }
 
-    @Operation(summary = "Choose where the rest of an allocation goes")
+    @Operation(
+            summary = "Choose where the rest of an allocation goes",
+            description =
+                    """
+                    The units go on sale, to staff, or to the item of the target release that sells
+                    the same wine. The answer is `WRONG_STATUS` once they have been passed on. With
+                    several wines, the call is about the one in `productId`, or else about the
+                    first.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes({"404 EVENT_NOT_FOUND", "409 WRONG_STATUS"})
     @PutMapping("/{id}/leftover")
     AllocationView choose(
             @PathVariable UUID id,

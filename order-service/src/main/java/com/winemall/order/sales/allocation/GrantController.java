@@ -14,6 +14,7 @@ import com.winemall.order.shop.Members;
 import com.winemall.order.shop.Members.Member;
 import com.winemall.starter.security.age.AgeCheck;
 import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.StrictBody;
 import com.winemall.starter.web.idempotency.Idempotency;
@@ -23,6 +24,7 @@ import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
@@ -78,7 +80,25 @@ class GrantController {
     }
 
     /// Places an order for a customer, from the units that belong to no share and no order.
-    @Operation(summary = "Give a customer bottles of an allocation")
+    @Operation(
+            summary = "Give a customer bottles of an allocation",
+            description =
+                    """
+                    The call places an order from the units that belong to no share and no order.
+                    The answer is `ADULT_CHECK_REQUIRED` if the customer has not passed the age
+                    check. With several wines, the call is about the one in `productId`, or else
+                    about the first.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes({
+        "403 ADULT_CHECK_REQUIRED",
+        "403 CONFLICT_OF_INTEREST",
+        "404 EVENT_NOT_FOUND",
+        "409 OVER_ALLOCATED",
+        "409 SHOP_CLOSED",
+        "409 WRONG_STATUS",
+        "503 SELLING_STOPPED"
+    })
     @PostMapping("/grants")
     @TakesIdempotencyKey
     @ApiResponse(

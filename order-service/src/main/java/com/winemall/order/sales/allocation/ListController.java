@@ -12,7 +12,9 @@ import com.winemall.order.shop.Members;
 import com.winemall.spreadsheets.CsvWriter;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
+import com.winemall.starter.web.ProblemCodes;
 import io.swagger.v3.oas.annotations.Operation;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
 import java.util.ArrayList;
@@ -53,6 +55,8 @@ class ListController {
     }
 
     /// Returns each customer's share and orders, in the order of the list.
+    @RolesAllowed("ADMIN")
+    @ProblemCodes("404 EVENT_NOT_FOUND")
     @GetMapping
     List<ListedShare> shares(
             @PathVariable UUID id,
@@ -91,7 +95,17 @@ class ListController {
                 .toList();
     }
 
-    @Operation(summary = "Get the list of an allocation")
+    @Operation(
+            summary = "Get the list of an allocation",
+            description =
+                    """
+                    With several wines, each row also has `items`, and `productId` chooses the wine
+                    on top. The file repeats its columns for each further wine as `quantity2`,
+                    `taken2` and so on, and can be uploaded again. The answer is 503 while
+                    user-service is down.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes("404 EVENT_NOT_FOUND")
     @GetMapping(produces = CSV)
     ResponseEntity<StreamingResponseBody> download(
             @PathVariable UUID id, HttpServletRequest request) {
@@ -133,7 +147,15 @@ class ListController {
     }
 
     /// Lists the log of the allocation, the newest entry first.
-    @Operation(summary = "List what has happened in an allocation")
+    @Operation(
+            summary = "List what has happened in an allocation",
+            description =
+                    """
+                    The newest entry comes first. With several wines, the call is about the one in
+                    `productId`, or else about the first.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes("404 EVENT_NOT_FOUND")
     @GetMapping("/log")
     PageOf<LoggedAction> log(
             @PathVariable UUID id,

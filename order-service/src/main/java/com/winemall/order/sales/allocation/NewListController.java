@@ -13,9 +13,11 @@ import com.winemall.spreadsheets.ColumnChoices;
 import com.winemall.spreadsheets.FilePreview;
 import com.winemall.spreadsheets.Sheets;
 import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,7 +61,39 @@ class NewListController {
         this.choices = choices;
     }
 
-    @Operation(summary = "Replace the list of an allocation")
+    @Operation(
+            summary = "Replace the list of an allocation",
+            description =
+                    """
+                    The list has at most 5,000 rows, and is stored as a whole or not at all. A
+                    customer with the quantity 0 can only make an allocation request. Customers
+                    whose quantity changes are told. Customers who are left out keep their orders,
+                    lose their request and cannot order more; those with an order get no mail. With
+                    several wines, each row has `quantities` in place of `quantity`, in the order of
+                    `items`. The numbers of a cancelled wine are ignored.
+
+                    The answer is 400 with the `row` of each error if an address is not the
+                    confirmed address of a member or is repeated, or if a quantity is less than the
+                    customer has already taken. `OVER_ALLOCATED` has `available` and `productId`.
+                    The answer is `WRONG_STATUS` after the end, and 503 while user-service is down.
+
+                    Send a long list as a file, because as JSON it may exceed 256 KB. A file has one
+                    row for each customer, and the fields `email`, `quantity`, `quantity2` and so
+                    on. Every wine needs a column, and an empty cell means 0. Unless the columns are
+                    chosen, the address is in the column that contains `@`, and the quantity in the
+                    column headed `quantity`, `bottles` or `수량`, or by the title of a wine that has
+                    its units. If the file has no titles, and only then, the quantity is taken from
+                    its only column of whole numbers, and the numbers of several wines follow the
+                    address in the order of `items`. A row may also have an address and a quantity
+                    in one cell, with a blank between them.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes({
+        "403 CONFLICT_OF_INTEREST",
+        "404 EVENT_NOT_FOUND",
+        "409 OVER_ALLOCATED",
+        "409 WRONG_STATUS"
+    })
     @PutMapping(consumes = MediaType.APPLICATION_JSON_VALUE)
     AllocationView replace(
             Caller caller,
@@ -78,6 +112,13 @@ class NewListController {
         return set(offer, check(rows, request), caller);
     }
 
+    @RolesAllowed("ADMIN")
+    @ProblemCodes({
+        "403 CONFLICT_OF_INTEREST",
+        "404 EVENT_NOT_FOUND",
+        "409 OVER_ALLOCATED",
+        "409 WRONG_STATUS"
+    })
     @PutMapping(consumes = {CSV, FILE})
     AllocationView upload(
             Caller caller,
@@ -93,7 +134,11 @@ class NewListController {
         return set(offer, check(rows, request), caller);
     }
 
-    @Operation(summary = "Show the columns of a file for an allocation")
+    @Operation(
+            summary = "Show the columns of a file for an allocation",
+            description = "The call changes nothing, and answers how the file would be read.")
+    @RolesAllowed("ADMIN")
+    @ProblemCodes({"403 CONFLICT_OF_INTEREST", "404 EVENT_NOT_FOUND"})
     @PostMapping(
             path = "/columns",
             consumes = {CSV, FILE})
@@ -104,7 +149,16 @@ class NewListController {
 
     /// Shows how a file would be read, and which member each row names. It changes nothing of the
     /// allocation, but a choice of columns is remembered.
-    @Operation(summary = "Check a list for an allocation without saving it")
+    @Operation(
+            summary = "Check a list for an allocation without saving it",
+            description =
+                    """
+                    The body is a file, as in `PUT /api/events/{id}/allocations`. Each row of the
+                    answer has its customer or its `fault`, and with several wines also
+                    `quantities`.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes({"403 CONFLICT_OF_INTEREST", "404 EVENT_NOT_FOUND"})
     @PostMapping(
             path = "/preview",
             consumes = {CSV, FILE})

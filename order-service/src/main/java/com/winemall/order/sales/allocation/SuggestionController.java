@@ -5,8 +5,10 @@ import com.winemall.order.sales.Sales;
 import com.winemall.order.sales.core.SalePlan;
 import com.winemall.order.sales.web.KnownSales;
 import com.winemall.order.shop.Members;
+import com.winemall.starter.web.ProblemCodes;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -49,7 +51,17 @@ class SuggestionController {
     /// Suggests a list from what customers have bought. It changes nothing.
     ///
     /// @param perCustomer the most that one customer gets of each wine
-    @Operation(summary = "Suggest a list from what customers have bought")
+    @Operation(
+            summary = "Suggest a list from what customers have bought",
+            description =
+                    """
+                    The units are shared in proportion to what each customer has paid in the last
+                    `months` (24 by default), less refunds and chargebacks, by the Sainte-Laguë
+                    method. `perCustomer` is 6 by default. With several wines, each row also has
+                    `quantities`, and `productId` chooses the wine on top.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes("404 EVENT_NOT_FOUND")
     @GetMapping("/suggestion")
     SuggestedList suggest(
             HttpServletRequest request,

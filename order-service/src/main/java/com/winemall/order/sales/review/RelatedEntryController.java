@@ -6,7 +6,9 @@ import com.winemall.order.sales.web.SaleProblem;
 import com.winemall.order.shop.Members;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
+import com.winemall.starter.web.ProblemCodes;
 import io.swagger.v3.oas.annotations.Operation;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
 import java.util.Set;
@@ -33,7 +35,18 @@ class RelatedEntryController {
     }
 
     /// The pages count entries and not groups, because one group can have thousands of entries.
-    @Operation(summary = "List the related entries of a ballot")
+    @Operation(
+            summary = "List the related entries of a ballot",
+            description =
+                    """
+                    These are the entries that share a `MAILBOX`, or whose customers' orders share a
+                    `PHONE`, `ADDRESS` or `CARD`, and all excluded entries. The largest `group`
+                    comes first, and may continue on the next page. Each call compares all entries,
+                    so do not poll it. The answer is 404 if the event is no ballot, and 503 while
+                    user-service is down.
+                    """)
+    @RolesAllowed("SUPPORT")
+    @ProblemCodes("404 EVENT_NOT_FOUND")
     @GetMapping("/api/events/{id}/related-entries")
     PageOf<RelatedEntry> list(
             @PathVariable UUID id, @Valid Paging paging, HttpServletRequest request) {

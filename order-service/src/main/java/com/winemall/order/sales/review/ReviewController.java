@@ -11,7 +11,9 @@ import com.winemall.order.orders.web.OrderProblem;
 import com.winemall.order.sales.web.KnownSales;
 import com.winemall.order.shop.Members;
 import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.ProblemCodes;
 import io.swagger.v3.oas.annotations.Operation;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Comparator;
 import java.util.List;
@@ -58,7 +60,16 @@ class ReviewController {
     }
 
     /// Groups with an order on hold come first.
-    @Operation(summary = "List the groups of related orders of a release")
+    @Operation(
+            summary = "List the groups of related orders of a release",
+            description =
+                    """
+                    A group has paid orders of different customers that share a `MAILBOX`, `PHONE`,
+                    `ADDRESS` or `CARD`. Groups with an order on hold come first. The answer is 503
+                    while user-service is down.
+                    """)
+    @RolesAllowed("SUPPORT")
+    @ProblemCodes("404 EVENT_NOT_FOUND")
     @GetMapping("/api/events/{id}/reviews")
     List<ReviewGroup> groups(@PathVariable UUID id, HttpServletRequest request) {
         var rows = reviews.of(known.release(id).id());
@@ -95,7 +106,16 @@ class ReviewController {
 
     /// Ends the hold for review. The request can be repeated safely, and a hold for another reason
     /// stays.
-    @Operation(summary = "Let an order go that is held for review")
+    @Operation(
+            summary = "Let an order go that is held for review",
+            description =
+                    """
+                    The call ends the hold `REVIEW`, and can be repeated. The order is compared with
+                    others again only if its address or phone number changes. No member of staff can
+                    clear an own order.
+                    """)
+    @RolesAllowed("SUPPORT")
+    @ProblemCodes({"403 CONFLICT_OF_INTEREST", "403 OWN_ORDER", "404 ORDER_NOT_FOUND"})
     @PostMapping("/api/orders/{id}/clearance")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void clear(Caller caller, @PathVariable UUID id) {

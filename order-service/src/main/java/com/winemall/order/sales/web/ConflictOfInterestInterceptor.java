@@ -2,6 +2,8 @@ package com.winemall.order.sales.web;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.SaleId;
+import com.winemall.order.orders.web.CustomerAction;
+import com.winemall.order.orders.web.NoStaffDecision;
 import com.winemall.order.sales.StaffDecisions;
 import com.winemall.starter.IdGenerator;
 import com.winemall.starter.web.Caller;
@@ -15,6 +17,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatusCode;
 import org.springframework.stereotype.Component;
+import org.springframework.web.method.HandlerMethod;
 import org.springframework.web.servlet.HandlerInterceptor;
 import org.springframework.web.servlet.HandlerMapping;
 import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
@@ -22,39 +25,14 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
 /// Refuses the decisions of staff about a release or a ballot that they have entered, and records
 /// all others, so that their makers cannot enter afterwards. Each call that changes a sale or one
-/// of its orders is a decision unless it is listed here, so a new call needs no code for this.
+/// of its orders is a decision unless it is marked with [NoStaffDecision] or [CustomerAction], so a
+/// new call needs no code for this.
 @Component
 class ConflictOfInterestInterceptor implements HandlerInterceptor, WebMvcConfigurer {
 
     private static final String EVENT = "/api/events/{id}";
     private static final String ORDER = "/api/orders/{id}";
     private static final String CLEARANCE = ORDER + "/clearance";
-
-    /// A member's own entry, and the cellar's work, which gives no bottle to another customer.
-    private static final String[] NO_DECISIONS = {
-        EVENT + "/entries/**",
-        EVENT + "/wishes/me",
-        ORDER + "/quotes",
-        ORDER + "/money-entries",
-        ORDER + "/packing",
-        ORDER + "/readiness",
-        ORDER + "/shipment",
-        ORDER + "/delivery",
-        ORDER + "/collection"
-    };
-
-    /// What a member does to an own order like any customer.
-    private static final Set<String> AS_CUSTOMER =
-            Set.of(
-                    ORDER + "/address",
-                    ORDER + "/box",
-                    ORDER + "/cancellation",
-                    ORDER + "/fulfilment",
-                    ORDER + "/payment",
-                    ORDER + "/payment-extensions",
-                    ORDER + "/payment-sessions",
-                    ORDER + "/way-to-pay",
-                    ORDER + "/withdrawals");
 
     private static final Set<String> READING = Set.of("GET", "HEAD", "OPTIONS");
     private static final String DECISION = ConflictOfInterestInterceptor.class.getName();
@@ -70,21 +48,23 @@ class ConflictOfInterestInterceptor implements HandlerInterceptor, WebMvcConfigu
     @Override
     public void addInterceptors(InterceptorRegistry registry) {
         registry.addInterceptor(this)
-                .addPathPatterns(EVENT + "/**", ORDER + "/**", "/repairs/orders/{id}/**")
-                .excludePathPatterns(NO_DECISIONS);
+                .addPathPatterns(EVENT + "/**", ORDER + "/**", "/repairs/orders/{id}/**");
     }
 
     @Override
     public boolean preHandle(
             HttpServletRequest request, HttpServletResponse response, Object handler) {
-        if (!READING.contains(request.getMethod())) {
+        if (!READING.contains(request.getMethod())
+                && handler instanceof HandlerMethod operation
+                && !operation.hasMethodAnnotation(NoStaffDecision.class)) {
             Caller.currentStaff()
-                    .ifPresent(staff -> idIn(request).ifPresent(id -> check(request, staff, id)));
+                    .ifPresent(staff ->
+                            idIn(request).ifPresent(id -> check(request, operation, staff, id)));
         }
         return true;
     }
 
-    private void check(HttpServletRequest request, Caller staff, UUID id) {
+    private void check(HttpServletRequest request, HandlerMethod operation, Caller staff, UUID id) {
         var call =
                 String.valueOf(
                         request.getAttribute(HandlerMapping.BEST_MATCHING_PATTERN_ATTRIBUTE));
@@ -100,7 +80,7 @@ class ConflictOfInterestInterceptor implements HandlerInterceptor, WebMvcConfigu
                     if (isOwn && call.equals(CLEARANCE)) {
                         throw conflict();
                     }
-                    if (!isOwn || !AS_CUSTOMER.contains(call)) {
+                    if (!isOwn || !operation.hasMethodAnnotation(CustomerAction.class)) {
                         decide(request, staff, order.offerId());
                     }
                 });

@@ -1,6 +1,8 @@
 package com.winemall.order.sales.web;
 
 import com.winemall.firstcome.batches.EntryBatches;
+import com.winemall.starter.security.AccessRules;
+import jakarta.annotation.security.RolesAllowed;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
@@ -18,6 +20,7 @@ class EntryBatchController {
         this.entries = entries;
     }
 
+    @RolesAllowed(AccessRules.SERVICE)
     @PostMapping("/batches/entries")
     EntryBatches.Replies enter(@RequestBody EntryBatches.Batch batch) {
         return batches.answer(batch, entries);

@@ -3,10 +3,12 @@ package com.winemall.order.sales.web;
 import com.winemall.contracts.CustomerId;
 import com.winemall.order.sales.entry.EnterBallotHandler;
 import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.StrictBody;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.Pattern;
@@ -39,7 +41,22 @@ class ExclusionController {
     }
 
     /// The body is optional in the API's description, because version 1.0.0 had none.
-    @Operation(summary = "Exclude an entry from a ballot")
+    @Operation(
+            summary = "Exclude an entry from a ballot",
+            description =
+                    """
+                    The `reason` is mailed to the customer. An exclusion stays if the customer
+                    withdraws and enters again. The answer is `WRONG_STATUS` from `exclusionsUntil`
+                    on. That is halfway between `entriesUntil` and `listClosesAt`, and at least an
+                    hour before `listClosesAt`, so that the customer can object.
+                    """)
+    @RolesAllowed("SUPPORT")
+    @ProblemCodes({
+        "403 CONFLICT_OF_INTEREST",
+        "404 ENTRY_NOT_FOUND",
+        "404 EVENT_NOT_FOUND",
+        "409 WRONG_STATUS"
+    })
     @PutMapping
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void exclude(
@@ -56,7 +73,17 @@ class ExclusionController {
                 .ifPresent(why -> requests.refuse(ballot, why));
     }
 
-    @Operation(summary = "Take the exclusion of an entry back")
+    @Operation(
+            summary = "Take the exclusion of an entry back",
+            description =
+                    "The customer is told. The answer is `WRONG_STATUS` from `listClosesAt` on.")
+    @RolesAllowed("SUPPORT")
+    @ProblemCodes({
+        "403 CONFLICT_OF_INTEREST",
+        "404 ENTRY_NOT_FOUND",
+        "404 EVENT_NOT_FOUND",
+        "409 WRONG_STATUS"
+    })
     @DeleteMapping
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void readmit(@PathVariable UUID id, @PathVariable UUID customerId) {

@@ -17,10 +17,12 @@ import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.Download;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.security.SecurityRequirements;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.annotation.security.PermitAll;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
 import java.util.Map;
 import java.util.UUID;
@@ -74,15 +76,31 @@ class ReleaseReportController {
         this.history = history;
     }
 
-    @Operation(summary = "Get the statistics of a release")
-    @SecurityRequirements
+    @Operation(
+            summary = "Get the statistics of a release",
+            description =
+                    """
+                    The counts are those of the whole release. Each item of `series` covers one
+                    second, and leaves out the counts that are 0. Once the sale has ended, `series`
+                    has only the last 90 days.
+                    """)
+    @PermitAll
+    @ProblemCodes("404 EVENT_NOT_FOUND")
     @GetMapping("/{id}/statistics")
     StatisticsView statistics(@PathVariable UUID id) {
         known.release(id);
         return StatisticsView.of(statistics.of(id));
     }
 
-    @Operation(summary = "Compare a release in Redis and in the database")
+    @Operation(
+            summary = "Compare a release in Redis and in the database",
+            description =
+                    """
+                    The answer has the same counts from both, and their `drift`. With several wines,
+                    the call is about the one in `productId`, or else about the first.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes({"404 EVENT_NOT_FOUND", "409 WRONG_STATUS"})
     @GetMapping("/{id}/audit")
     AuditView audit(
             @PathVariable UUID id, @RequestParam(required = false) @Nullable UUID productId) {
@@ -95,8 +113,16 @@ class ReleaseReportController {
     }
 
     /// All admissions in order. Each line has the hash of the one before, so a change is noticed.
-    @Operation(summary = "Download the admission log of a release")
-    @SecurityRequirements
+    @Operation(
+            summary = "Download the admission log of a release",
+            description =
+                    """
+                    The answer is `WRONG_STATUS` until a release is closed, or until the result of a
+                    ballot is published. `docs/admission-log.md` describes the file. That of a
+                    ballot has an `ETag`.
+                    """)
+    @PermitAll
+    @ProblemCodes({"404 EVENT_NOT_FOUND", "409 WRONG_STATUS"})
     @GetMapping(path = "/{id}/admissions", produces = MediaType.APPLICATION_NDJSON_VALUE)
     ResponseEntity<StreamingResponseBody> admissions(@PathVariable UUID id, WebRequest request) {
         if (known.get(id).isBallot()) {
@@ -110,8 +136,16 @@ class ReleaseReportController {
     }
 
     /// All lots in the order of their draws, linked like the admissions.
-    @Operation(summary = "Download the log of the lots of a release")
-    @SecurityRequirements
+    @Operation(
+            summary = "Download the log of the lots of a release",
+            description =
+                    """
+                    The answer is `WRONG_STATUS` until a release is closed, or until the list of a
+                    ballot is published. `docs/admission-log.md` describes the file. That of a
+                    ballot has an `ETag`.
+                    """)
+    @PermitAll
+    @ProblemCodes({"404 EVENT_NOT_FOUND", "409 WRONG_STATUS"})
     @GetMapping(path = "/{id}/lots", produces = MediaType.APPLICATION_NDJSON_VALUE)
     ResponseEntity<StreamingResponseBody> lots(@PathVariable UUID id, WebRequest request) {
         if (known.get(id).isBallot()) {
@@ -125,8 +159,16 @@ class ReleaseReportController {
     }
 
     /// The file grows for as long as the orders of the ballot change.
-    @Operation(summary = "Download what became of each bottle of a ballot")
-    @SecurityRequirements
+    @Operation(
+            summary = "Download what became of each bottle of a ballot",
+            description =
+                    """
+                    The answer is `WRONG_STATUS` until the result is published, and if version 1.0.0
+                    has closed the list. Another kind of event is not found. `docs/admission-log.md`
+                    describes the file. That of a ballot has an `ETag`.
+                    """)
+    @PermitAll
+    @ProblemCodes({"404 EVENT_NOT_FOUND", "409 WRONG_STATUS"})
     @GetMapping(path = "/{id}/outcomes", produces = MediaType.APPLICATION_NDJSON_VALUE)
     ResponseEntity<StreamingResponseBody> outcomes(@PathVariable UUID id, WebRequest request) {
         if (!known.get(id).isBallot()) {
@@ -145,7 +187,15 @@ class ReleaseReportController {
         }
     }
 
-    @Operation(summary = "Get the signed receipt of the customer's lot")
+    @Operation(
+            summary = "Get the signed receipt of the customer's lot",
+            description =
+                    """
+                    This is the receipt of the customer's last lot, also after the draw.
+                    `docs/admission-log.md` describes it.
+                    """)
+    @RolesAllowed("CUSTOMER")
+    @ProblemCodes({"404 ENTRY_NOT_FOUND", "404 EVENT_NOT_FOUND"})
     @GetMapping("/{id}/lots/me")
     LotReceipt lotReceipt(Caller caller, @PathVariable UUID id) {
         if (known.get(id).isBallot()) {
@@ -162,14 +212,24 @@ class ReleaseReportController {
     record LotReceipt(String receipt) {}
 
     /// The public keys of admission receipts, as a JWK set.
-    @Operation(summary = "Get the public keys of the receipts of entries")
-    @SecurityRequirements
+    @Operation(
+            summary = "Get the public keys of the receipts of entries",
+            description = "The answer is a JWK set.")
+    @PermitAll
     @GetMapping("/receipt-keys")
     Map<String, Object> receiptKeys() {
         return receipts.publicKeys();
     }
 
-    @Operation(summary = "List what the customers of a release were told")
+    @Operation(
+            summary = "List what the customers of a release were told",
+            description =
+                    """
+                    The newest answer comes first, and a repeated refusal is listed once. The
+                    entries are kept for 30 days after the event.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes("404 EVENT_NOT_FOUND")
     @GetMapping("/{id}/entries")
     PageOf<PastEntry> entries(
             @PathVariable UUID id,
@@ -182,7 +242,15 @@ class ReleaseReportController {
                 () -> history.count(release, outcome));
     }
 
-    @Operation(summary = "List the customers whose bottles are set aside and not paid for")
+    @Operation(
+            summary = "List the customers whose bottles are set aside and not paid for",
+            description =
+                    """
+                    They are ordered by `number`. With several wines, the call is about the one in
+                    `productId`, or else about the first.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes("404 EVENT_NOT_FOUND")
     @GetMapping("/{id}/holders")
     PageOf<Holder> holders(
             @PathVariable UUID id,

@@ -5,11 +5,13 @@ import com.winemall.contracts.SaleId;
 import com.winemall.order.sales.RunSaleHandler;
 import com.winemall.order.sales.Sales;
 import com.winemall.order.sales.core.Sale;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.StrictBody;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.Pattern;
@@ -45,7 +47,24 @@ class SaleCancellationController {
     }
 
     /// Responds as soon as the sale is closed. Its orders are cancelled afterwards.
-    @Operation(summary = "Call a sale event off, and refund its orders")
+    @Operation(
+            summary = "Call a sale event off, and refund its orders",
+            description =
+                    """
+                    The call works in any status, and can be repeated. The event is closed, and its
+                    orders are cancelled and refunded. Orders that were already shipped or collected
+                    are not cancelled, and are listed in `sent`. All customers who were admitted,
+                    are on the waitlist, or have a lot or an offer get one mail with the `message`,
+                    which the event shows as `calledOff`. An allocation grants no requests, and all
+                    its units go on sale, whatever its `leftover` was.
+
+                    With `productId`, only that wine is cancelled. Its lines leave the orders and
+                    are refunded, and its customers get a mail. The other lines stay, unless an
+                    unpaid rest would cost too little to be paid. `cancelled` counts the orders that
+                    have lost the wine. A release ends when its last open wine is cancelled.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes({"403 CONFLICT_OF_INTEREST", "404 EVENT_NOT_FOUND", "409 WRONG_STATUS"})
     @PostMapping
     SaleCancellationView callOff(
             @PathVariable UUID id,
@@ -63,7 +82,15 @@ class SaleCancellationController {
         return progress(id, productId);
     }
 
-    @Operation(summary = "Get the progress of calling a sale event off")
+    @Operation(
+            summary = "Get the progress of calling a sale event off",
+            description =
+                    """
+                    The answer is that of the `POST`, or `EVENT_NOT_FOUND` if the event was not
+                    cancelled.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes("404 EVENT_NOT_FOUND")
     @GetMapping
     SaleCancellationView progress(
             @PathVariable UUID id, @RequestParam(required = false) @Nullable UUID productId) {

@@ -8,6 +8,8 @@ import com.winemall.order.shop.Holidays;
 import com.winemall.starter.clients.api.SaleLookup;
 import com.winemall.starter.clients.api.SaleLookup.Opening;
 import com.winemall.starter.clients.api.SaleLookupApi;
+import com.winemall.starter.security.AccessRules;
+import jakarta.annotation.security.RolesAllowed;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,16 +40,19 @@ class SaleLookupController implements SaleLookupApi {
         this.clock = clock;
     }
 
+    @RolesAllowed(AccessRules.SERVICE)
     @Override
     public List<SaleLookup> currentReleases() {
         return lookups(sales.offersOf(sales.currentReleases()));
     }
 
+    @RolesAllowed(AccessRules.SERVICE)
     @Override
     public SaleLookup one(UUID id) {
         return lookups(List.of(known.offer(id))).getFirst();
     }
 
+    @RolesAllowed(AccessRules.SERVICE)
     @Override
     public List<SaleProgress> recent() {
         var now = clock.instant();

@@ -3,8 +3,10 @@ package com.winemall.order.sales.web;
 import com.winemall.order.sales.Ballots;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
+import com.winemall.starter.web.ProblemCodes;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
 import java.util.UUID;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -24,7 +26,15 @@ class WinnerController {
         this.ballots = ballots;
     }
 
-    @Operation(summary = "List the winners of a ballot")
+    @Operation(
+            summary = "List the winners of a ballot",
+            description =
+                    """
+                    These are the lots that have got an order, in the draw or later, wine by wine in
+                    the order of their places.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes("404 EVENT_NOT_FOUND")
     @GetMapping("/api/events/{id}/winners")
     PageOf<Ballots.Winner> winners(@PathVariable UUID id, @Valid Paging paging) {
         paging.refuseAfter();

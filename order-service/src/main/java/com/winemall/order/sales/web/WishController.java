@@ -3,6 +3,7 @@ package com.winemall.order.sales.web;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.SaleId;
 import com.winemall.order.orders.OrderWatchers;
+import com.winemall.order.orders.web.NoStaffDecision;
 import com.winemall.order.sales.GrantWishHandler;
 import com.winemall.order.sales.GrantWishHandler.Outcome;
 import com.winemall.order.sales.Wishes;
@@ -16,9 +17,11 @@ import com.winemall.starter.IdGenerator;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.StrictBody;
 import io.swagger.v3.oas.annotations.Operation;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -78,7 +81,16 @@ class WishController {
         this.ids = ids;
     }
 
-    @Operation(summary = "Get the customer's wish")
+    @Operation(
+            summary = "Get the customer's wish",
+            description =
+                    """
+                    `quantity` is the number of units that the customer asks for beyond
+                    `perCustomer` or beyond the share. With several wines, the call is about the one
+                    in `productId`, or else about the first.
+                    """)
+    @RolesAllowed("CUSTOMER")
+    @ProblemCodes("404 EVENT_NOT_FOUND")
     @GetMapping("/me")
     OwnWish mine(
             Caller caller,
@@ -88,7 +100,35 @@ class WishController {
         return requests.of(sale).wishOf(sale, caller);
     }
 
-    @Operation(summary = "Wish for more bottles")
+    @Operation(
+            summary = "Wish for more bottles",
+            description =
+                    """
+                    In a release, the customer needs an order of the event, and gets
+                    `ENTRY_NOT_FOUND` otherwise. In an allocation, all customers on the list can
+                    make an allocation request until the end. A granted request cannot change. With
+                    several wines, the call is about the one in `productId`, or else about the
+                    first.
+
+                    The units that are left when an event ends go to its requests before they go on
+                    sale. The requests get one unit each in turn, oldest first, and each becomes one
+                    order. While requests are open, the event also waits for the units of its unpaid
+                    orders. Staff grant the requests that are made later.
+                    """)
+    @RolesAllowed("CUSTOMER")
+    @NoStaffDecision
+    @ProblemCodes({
+        "403 EMAIL_NOT_CONFIRMED",
+        "403 INELIGIBLE",
+        "404 ENTRY_NOT_FOUND",
+        "404 EVENT_NOT_FOUND",
+        "409 EVENT_CLOSED",
+        "409 EVENT_NOT_OPEN",
+        "409 SHOP_CLOSED",
+        "409 SHOP_NOT_OPEN",
+        "409 WISH_GRANTED",
+        "409 WRONG_STATUS"
+    })
     @PutMapping("/me")
     OwnWish wish(
             Caller caller,
@@ -102,7 +142,23 @@ class WishController {
         return new OwnWish(body.quantity(), null, null);
     }
 
-    @Operation(summary = "Withdraw the customer's wish")
+    @Operation(
+            summary = "Withdraw the customer's wish",
+            description =
+                    """
+                    A granted allocation request cannot be withdrawn. With several wines, the call
+                    is about the one in `productId`, or else about the first.
+                    """)
+    @RolesAllowed("CUSTOMER")
+    @NoStaffDecision
+    @ProblemCodes({
+        "403 INELIGIBLE",
+        "404 EVENT_NOT_FOUND",
+        "409 EVENT_CLOSED",
+        "409 EVENT_NOT_OPEN",
+        "409 WISH_GRANTED",
+        "409 WRONG_STATUS"
+    })
     @DeleteMapping("/me")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void withdraw(
@@ -113,7 +169,15 @@ class WishController {
         requests.of(sale).withdrawWish(sale, caller);
     }
 
-    @Operation(summary = "List the wishes for more bottles of a sale event")
+    @Operation(
+            summary = "List the wishes for more bottles of a sale event",
+            description =
+                    """
+                    The oldest open allocation request comes first. With several wines, the call is
+                    about the one in `productId`, or else about the first.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes("404 EVENT_NOT_FOUND")
     @GetMapping
     PageOf<Wish> all(
             @PathVariable UUID id,
@@ -125,7 +189,27 @@ class WishController {
     }
 
     /// Waits a few seconds for the saga, so that staff learn whether the units were still there.
-    @Operation(summary = "Grant a wish")
+    @Operation(
+            summary = "Grant a wish",
+            description =
+                    """
+                    The customer gets an order at the event's price, and has the `paymentWindow` to
+                    pay. `WISH_GRANTED` has the `orderId`. The answer is `EVENT_NOT_CLOSED` until
+                    the event has returned its units.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes({
+        "403 CONFLICT_OF_INTEREST",
+        "404 EVENT_NOT_FOUND",
+        "404 WISH_NOT_FOUND",
+        "409 CUSTOMER_OWES_PAYMENTS",
+        "409 EVENT_NOT_CLOSED",
+        "409 NOT_ENOUGH_STOCK",
+        "409 SHOP_CLOSED",
+        "409 WISH_GRANTED",
+        "409 WRONG_STATUS",
+        "503 SELLING_STOPPED"
+    })
     @PostMapping("/{wishId}/grant")
     Wish grant(
             @PathVariable UUID id,

@@ -13,6 +13,7 @@ import com.winemall.product.stock.web.StockQueries.StockView;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
+import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.StrictBody;
 import com.winemall.starter.web.idempotency.Idempotency;
@@ -21,6 +22,7 @@ import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import jakarta.annotation.security.RolesAllowed;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
@@ -73,21 +75,47 @@ class StockController {
         this.clock = clock;
     }
 
-    @Operation(summary = "Get the stock of a wine")
+    @Operation(
+            summary = "Get the stock of a wine",
+            description =
+                    """
+                    `allotted` is the part of `held` that planned and open sale events still have to
+                    sell.
+                    """)
+    @RolesAllowed("CELLAR")
+    @ProblemCodes("404 PRODUCT_NOT_FOUND")
     @GetMapping("/stock")
     StockView stock(@PathVariable UUID id) {
         return queries.stock(new ProductId(id), clock.instant())
                 .orElseThrow(() -> ProductProblem.notFound(id));
     }
 
-    @Operation(summary = "List the stock movements of a wine")
+    @Operation(
+            summary = "List the stock movements of a wine",
+            description =
+                    """
+                    The newest movement of the inventory comes first. `recordedBy` names the member
+                    of staff or the API key that entered it.
+                    """)
+    @RolesAllowed("CELLAR")
+    @ProblemCodes("404 PRODUCT_NOT_FOUND")
     @GetMapping("/movements")
     PageOf<MovementView> movements(@PathVariable UUID id, @Valid MovementPaging paging) {
         stock(id);
         return queries.movements(new ProductId(id), paging.withoutAfter(), paging.after());
     }
 
-    @Operation(summary = "Receive bottles into the stock")
+    @Operation(
+            summary = "Receive bottles into the stock",
+            description =
+                    """
+                    Sending the same `reference` again changes nothing. With `eventId`, the units
+                    are kept for that event until it ends, and do not go to the wine's backorders.
+                    The event has to be planned or open for this wine, and sells units beyond its
+                    `quantity` only after that quantity has been raised.
+                    """)
+    @RolesAllowed("CELLAR")
+    @ProblemCodes({"404 PRODUCT_NOT_FOUND", "409 EVENT_NOT_PLANNED"})
     @PostMapping("/receipts")
     StockView receive(Caller caller, @PathVariable UUID id, @Valid @RequestBody Receipt receipt) {
         return transaction.execute(_ -> received(id, receipt, caller));
@@ -124,7 +152,17 @@ class StockController {
                                 "Nothing was counted. Name another event, or none"));
     }
 
-    @Operation(summary = "Correct the stock of a wine")
+    @Operation(
+            summary = "Correct the stock of a wine",
+            description =
+                    """
+                    A negative quantity writes bottles off. If fewer bottles than that are free, the
+                    answer is `STOCK_HELD` with `onHand`, `held` and the ids of the `orders` that
+                    hold them. Bottles of an open sale event are written off with
+                    `POST /api/events/{id}/write-offs`.
+                    """)
+    @RolesAllowed("CELLAR")
+    @ProblemCodes({"404 PRODUCT_NOT_FOUND", "409 STOCK_HELD"})
     @PostMapping("/corrections")
     @TakesIdempotencyKey
     @ApiResponse(

@@ -9,6 +9,7 @@ import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.Problem;
 import com.winemall.starter.web.ProblemException;
+import jakarta.annotation.security.RolesAllowed;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;
@@ -32,6 +33,7 @@ class DeadLetterController implements DeadLetterApi {
         this.service = environment.getRequiredProperty("spring.application.name");
     }
 
+    @RolesAllowed("ADMIN")
     @Override
     public PageOf<DeadLetterView> search(
             @Nullable String topic, @Nullable Status status, @Nullable String q, Paging paging) {
@@ -40,11 +42,13 @@ class DeadLetterController implements DeadLetterApi {
         return PageOf.of(letters, paging, () -> table.count(search)).map(this::view);
     }
 
+    @RolesAllowed("ADMIN")
     @Override
     public DeadLetterView redrive(UUID id) {
         return answer(handler.redrive(id, Caller.current().nameAndId()), id);
     }
 
+    @RolesAllowed("ADMIN")
     @Override
     public DeadLetterView discard(UUID id, Discard body) {
         return answer(handler.discard(id, Caller.current().nameAndId(), body.reason()), id);

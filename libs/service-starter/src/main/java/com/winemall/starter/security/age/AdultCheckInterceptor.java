@@ -4,13 +4,15 @@ import com.winemall.settings.AdultsOnly;
 import com.winemall.starter.web.Caller;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
+import java.util.stream.Stream;
+import org.springframework.util.AntPathMatcher;
 import org.springframework.web.servlet.HandlerInterceptor;
 import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 
 /// Applies the [AgeCheck] to the paths of all services that need it. Entries to sales are not
 /// listed here, because they also arrive in batches. order-service checks them in the code that
 /// single and batched entries share.
-final class AdultCheckInterceptor implements HandlerInterceptor {
+public final class AdultCheckInterceptor implements HandlerInterceptor {
 
     private static final String ORDERING = "/api/orders";
     private static final String[] CATALOGUE = {
@@ -23,6 +25,12 @@ final class AdultCheckInterceptor implements HandlerInterceptor {
     private AdultCheckInterceptor(AgeCheck age, boolean forOrdering) {
         this.age = age;
         this.forOrdering = forOrdering;
+    }
+
+    /// Returns whether a customer's request for this path needs a proof of age while the adult
+    /// check is `ACCESS`.
+    public static boolean guardsCatalogueAt(String path) {
+        return Stream.of(CATALOGUE).anyMatch(pattern -> new AntPathMatcher().match(pattern, path));
     }
 
     static void register(InterceptorRegistry registry, AgeCheck age) {

@@ -1,5 +1,6 @@
 package com.winemall.starter.web.idempotency;
 
+import com.winemall.starter.web.ProblemCodes;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.enums.ParameterIn;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -8,9 +9,11 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/// Adds the header to the OpenAPI document, for a controller method that uses [Idempotency].
+/// Adds the header and its problem codes to the OpenAPI document, for a controller method that uses
+/// [Idempotency].
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)
+@ProblemCodes({"409 REQUEST_IN_PROGRESS", "422 IDEMPOTENCY_KEY_REUSED"})
 @Parameter(
         name = IdempotencyKey.HEADER,
         in = ParameterIn.HEADER,

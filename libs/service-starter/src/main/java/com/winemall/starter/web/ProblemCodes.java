@@ -1,0 +1,17 @@
+package com.winemall.starter.web;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/// Declares the [problems][Problem] that a controller method answers with, besides those that every
+/// operation can have. The API's description lists them, and an integration test fails if it meets
+/// any other (ADR 101).
+@Retention(RetentionPolicy.RUNTIME)
+@Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
+public @interface ProblemCodes {
+
+    /// Each is a status and a code, such as `404 ORDER_NOT_FOUND`.
+    String[] value();
+}
