@@ -12,6 +12,7 @@ import com.winemall.notification.mail.Mail;
 import com.winemall.notification.mail.MailLocks;
 import com.winemall.notification.mail.MailQueries;
 import com.winemall.notification.mail.Mails;
+import com.winemall.notification.mail.UnsentMails;
 import com.winemall.starter.jobs.LeasedJob;
 import java.time.Clock;
 import java.time.Duration;
@@ -49,6 +50,7 @@ class AnnouncementSender extends LeasedJob<AnnouncementId> {
     private final AnnouncementContents contents;
     private final Audience audience;
     private final Mails mails;
+    private final UnsentMails unsentMails;
     private final MailQueries queries;
     private final TransactionOperations transaction;
     private final Clock clock;
@@ -61,6 +63,7 @@ class AnnouncementSender extends LeasedJob<AnnouncementId> {
             AnnouncementContents contents,
             Audience audience,
             Mails mails,
+            UnsentMails unsentMails,
             MailQueries queries,
             TransactionOperations transaction,
             Clock clock,
@@ -72,6 +75,7 @@ class AnnouncementSender extends LeasedJob<AnnouncementId> {
         this.contents = contents;
         this.audience = audience;
         this.mails = mails;
+        this.unsentMails = unsentMails;
         this.queries = queries;
         this.transaction = transaction;
         this.clock = clock;
@@ -149,7 +153,7 @@ class AnnouncementSender extends LeasedJob<AnnouncementId> {
         }
         if (before.content() != null && !before.content().equals(content)) {
             // The release was moved, or a price was changed.
-            mails.rewrite(cause, content);
+            unsentMails.rewrite(cause, content);
         }
         var customers =
                 before.allWritten()
@@ -180,7 +184,7 @@ class AnnouncementSender extends LeasedJob<AnnouncementId> {
     private void withdraw(Announcement announcement) {
         var now = clock.instant();
         var cause = announcement.id().cause();
-        mails.withdrawAll(cause);
+        unsentMails.withdrawAll(cause);
         if (announcement.status() != Status.STOPPED) {
             announcement.stop(StopReason.NOTHING_TO_ANNOUNCE, now);
         }

@@ -11,6 +11,7 @@ import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
 import com.winemall.notification.mail.MailLocks;
 import com.winemall.notification.mail.Mails;
+import com.winemall.notification.mail.UnsentMails;
 import com.winemall.settings.Messages;
 import com.winemall.starter.clients.api.SaleLookup;
 import com.winemall.starter.web.ProblemException;
@@ -40,6 +41,7 @@ public class CorrectionTimer {
     private final AnnouncedSales announced;
     private final Lookups lookups;
     private final Mails mails;
+    private final UnsentMails unsentMails;
     private final TransactionOperations transaction;
     private final Clock clock;
     private final MailLocks locks;
@@ -48,12 +50,14 @@ public class CorrectionTimer {
             AnnouncedSales announced,
             Lookups lookups,
             Mails mails,
+            UnsentMails unsentMails,
             TransactionOperations transaction,
             Clock clock,
             MailLocks locks) {
         this.announced = announced;
         this.lookups = lookups;
         this.mails = mails;
+        this.unsentMails = unsentMails;
         this.transaction = transaction;
         this.clock = clock;
         this.locks = locks;
@@ -103,7 +107,7 @@ public class CorrectionTimer {
         var sale = Objects.requireNonNull(correction.sale());
         boolean moved = !sale.hasTimesOf(before.sale());
         if (moved) {
-            mails.withdrawAll(before.cause());
+            unsentMails.withdrawAll(before.cause());
         } else if (before.checked()) {
             return;
         }
@@ -117,7 +121,7 @@ public class CorrectionTimer {
 
     private void end(Followed last) {
         var sale = last.sale();
-        mails.withdrawAll(last.cause());
+        unsentMails.withdrawAll(last.cause());
         if (clock.instant()
                 .isBefore(Objects.requireNonNullElse(sale.opensToAllAt(), sale.opensAt()))) {
             var wine = sale.titleWith(last.content().wines());

@@ -12,6 +12,7 @@ import com.winemall.notification.mail.Mail;
 import com.winemall.notification.mail.MailLocks;
 import com.winemall.notification.mail.MailRetention;
 import com.winemall.notification.mail.Mails;
+import com.winemall.notification.mail.RecipientChanges;
 import com.winemall.notification.reminder.Reminders;
 import com.winemall.notification.restock.RestockSubscriptions;
 import com.winemall.notification.webhook.CustomerWebhooks;
@@ -38,6 +39,7 @@ class CustomerEventListener extends BatchListener<UserEvent> {
     private final Reminders reminders;
     private final PersonalDataEraser eraser;
     private final Mails mails;
+    private final RecipientChanges recipients;
     private final MailRetention retention;
     private final MailLocks locks;
     private final CustomerWebhooks webhooks;
@@ -48,6 +50,7 @@ class CustomerEventListener extends BatchListener<UserEvent> {
             Reminders reminders,
             PersonalDataEraser eraser,
             Mails mails,
+            RecipientChanges recipients,
             MailRetention retention,
             MailLocks locks,
             CustomerWebhooks webhooks) {
@@ -57,6 +60,7 @@ class CustomerEventListener extends BatchListener<UserEvent> {
         this.reminders = reminders;
         this.eraser = eraser;
         this.mails = mails;
+        this.recipients = recipients;
         this.retention = retention;
         this.locks = locks;
         this.webhooks = webhooks;
@@ -85,8 +89,8 @@ class CustomerEventListener extends BatchListener<UserEvent> {
             var changed = customers.store(newest.values());
             subscriptions.delete(changed.left());
             reminders.delete(changed.left());
-            mails.release(changed.reachable());
-            mails.drop(changed.left());
+            recipients.release(changed.reachable());
+            recipients.drop(changed.left());
             eraser.erase(changed.left());
         }
         mails.write(events.stream().flatMap(this::mails).toList());

@@ -4,7 +4,6 @@ import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.notification.content.MailContent;
 import com.winemall.notification.content.MailKind;
 import com.winemall.starter.IdGenerator;
 import java.sql.ResultSet;
@@ -20,19 +19,10 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Writes mails, and changes them while they wait. [OrderReminders] has the changes that follow
-/// from the course of an order, and `MailClaims` takes over when a mail is sent.
+/// Writes mails as rows of the table `mail`. [UnsentMails] and [RecipientChanges] change them while
+/// they wait, and `MailClaims` takes over when a mail is sent.
 @Repository
 public class Mails {
-
-    /// Withdraws the mails that match the condition which is appended, unless the call to the
-    /// provider has begun.
-    static final String WITHDRAW_UNSENT =
-            """
-            update mail
-            set status = 'WITHDRAWN', claim = null
-            where handed_at is null and status in ('WAITING_FOR_ADDRESS', 'PENDING', 'SENDING')
-            """;
 
     private final JdbcClient jdbc;
     private final IdGenerator ids;
@@ -140,109 +130,6 @@ public class Mails {
                 .param("unconfirmed", MailPriority.UNCONFIRMED.rank)
                 .query(Mails::id)
                 .set();
-    }
-
-    /// Withdraws a customer's unsent mails of one kind.
-    ///
-    /// @return how many were withdrawn
-    public int withdraw(CustomerId customer, MailKind kind, String causePrefix) {
-        return jdbc.sql(
-                        WITHDRAW_UNSENT
-                                + "and customer_id = :customer and kind = :kind"
-                                + " and starts_with(cause, :prefix)")
-                .param("customer", customer.value())
-                .param("kind", kind.name())
-                .param("prefix", causePrefix)
-                .update();
-    }
-
-    /// Withdraws all unsent mails about this cause.
-    public void withdrawAll(String cause) {
-        jdbc.sql(WITHDRAW_UNSENT + "and cause = :cause").param("cause", cause).update();
-    }
-
-    /// Replaces the content of the mails about this cause that still wait.
-    public void rewrite(String cause, MailContent content) {
-        jdbc.sql(
-                        "update mail set facts = :content::json where cause = :cause and status = 'PENDING'")
-                .param("cause", cause)
-                .param("content", json.writeValueAsString(content))
-                .update();
-    }
-
-    /// Deletes those of these mails that still wait. Unlike withdrawing them, this leaves room for
-    /// another mail about the same cause.
-    public void deleteWaiting(Collection<MailId> ids) {
-        if (ids.isEmpty()) {
-            return;
-        }
-        jdbc.sql(
-                        """
-                        delete from mail
-                        where id = any(:ids::uuid[]) and status in ('WAITING_FOR_ADDRESS', 'PENDING')
-                          and not exists (select from mail_resend where mail_id = mail.id)
-                        """)
-                .param("ids", texts(ids, id -> id))
-                .update();
-    }
-
-    /// Makes mails due that waited for these customers' addresses. A mail that is locked is left
-    /// for [#releaseOverlooked].
-    public void release(Set<CustomerId> customers) {
-        if (customers.isEmpty()) {
-            return;
-        }
-        jdbc.sql(
-                        """
-                        update mail
-                        set status = 'PENDING', due_at = greatest(due_at, :now)
-                        where id = any(array(select id
-                                             from mail
-                                             where status = 'WAITING_FOR_ADDRESS'
-                                               and customer_id = any(:customers::uuid[])
-                                             for no key update skip locked))
-                        """)
-                .param("now", utc(clock.instant()))
-                .param("customers", texts(customers, id -> id))
-                .update();
-    }
-
-    /// Releases mails that still wait for an address although it is known. That happens when two
-    /// concurrent transactions write the mail and the customer.
-    public int releaseOverlooked() {
-        return jdbc.sql(
-                        """
-                        with overlooked as materialized (
-                            select m.id, c.has_left
-                            from mail m
-                            join customer c on c.id = m.customer_id
-                            where m.status = 'WAITING_FOR_ADDRESS'
-                            for no key update of m skip locked)
-                        update mail m
-                        set status = case when has_left then 'RECIPIENT_LEFT' else 'PENDING' end,
-                            due_at = greatest(m.due_at, :now)
-                        from overlooked
-                        where m.id = overlooked.id
-                        """)
-                .param("now", utc(clock.instant()))
-                .update();
-    }
-
-    /// Cancels the unsent mails of customers who deleted their accounts.
-    public void drop(Set<CustomerId> customers) {
-        if (customers.isEmpty()) {
-            return;
-        }
-        jdbc.sql(
-                        """
-                        update mail
-                        set status = 'RECIPIENT_LEFT', claim = null, handed_at = null
-                        where (status in ('WAITING_FOR_ADDRESS', 'PENDING', 'IN_DOUBT')
-                               or status = 'SENDING' and handed_at is null)
-                          and customer_id = any(:customers::uuid[])
-                        """)
-                .param("customers", texts(customers, id -> id))
-                .update();
     }
 
     /// Stores what the provider reported about a mail after it was sent.

@@ -64,7 +64,7 @@ public class OrderReminders implements RetentionPolicyProvider {
                         %s and cause = any(:causes::text[]) and %s
                         """
                                 .formatted(
-                                        Mails.WITHDRAW_UNSENT, endsWithCause("mail", "sent_count")))
+                                        UnsentMails.WITHDRAW, endsWithCause("mail", "sent_count")))
                 .param("now", utc(clock.instant()))
                 .param("causes", texts(causes, cause -> cause))
                 .update();
@@ -109,7 +109,7 @@ public class OrderReminders implements RetentionPolicyProvider {
         }
         jdbc.sql(
                         "%s and cause = any(:orders::text[]) and kind in (%s, 'PAYMENT_REMINDER')"
-                                .formatted(Mails.WITHDRAW_UNSENT, REQUESTS_TO_PAY))
+                                .formatted(UnsentMails.WITHDRAW, REQUESTS_TO_PAY))
                 .param("orders", texts(orders, id -> id))
                 .update();
     }

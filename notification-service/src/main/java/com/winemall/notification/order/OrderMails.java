@@ -1,56 +1,29 @@
 package com.winemall.notification.order;
 
-import com.winemall.audit.order.RepublishedEvent;
-import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.Purchase;
-import com.winemall.contracts.outcome.OrderOutcome;
 import com.winemall.notification.content.Amount;
 import com.winemall.notification.content.FulfilmentMail;
 import com.winemall.notification.content.Line;
 import com.winemall.notification.content.MailContent;
-import com.winemall.notification.content.OfferMail;
 import com.winemall.notification.content.OrderMail;
-import com.winemall.notification.content.OrderMail.OrderAccepted;
 import com.winemall.notification.content.StaffMail;
 import java.text.Normalizer;
-import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Pure functions from messages about orders to the content of mails.
+/// Pure functions from the events of orders to the content of mails.
 final class OrderMails {
 
     private static final Pattern LINK =
             Pattern.compile("[:@]|[\\p{L}\\p{N}]\\p{Cf}*[.。]\\p{Cf}*[\\p{L}\\p{N}]");
 
     private OrderMails() {}
-
-    /// @param missed the deadline to pay or to collect that the customer was told and missed
-    /// @return null if there is no mail about this outcome
-    static @Nullable MailContent contentOf(OrderOutcome outcome, @Nullable Instant missed) {
-        return switch (outcome) {
-            case OrderOutcome.OrderCompleted completed ->
-                    // An order with nothing to pay needs no such mail, because the mail that it is
-                    // paid follows.
-                    completed.total() == 0 ? null : accepted(completed);
-            case OrderOutcome.OrderCanceled canceled -> ended(canceled, missed);
-            case OrderOutcome.OrderAwaitingStock waiting ->
-                    new OfferMail.QueueJoined(
-                            waiting.title().en(),
-                            waiting.position(),
-                            "/orders/" + waiting.orderId(),
-                            false,
-                            waiting.title());
-            case OrderOutcome.OrderStockCommitted _, OrderOutcome.OrderStockReduced _ -> null;
-        };
-    }
 
     /// @return null if there is no mail about this event
     static @Nullable ToCustomer mailOf(OrderEvent event) {
@@ -180,85 +153,8 @@ final class OrderMails {
                 : address;
     }
 
-    /// Returns the cause of the event's mail, which is normally the order's id. For events that can
-    /// happen to an order more than once, the version is appended, so that each gets its own mail.
-    static String causeOf(OrderEvent event) {
-        return event instanceof OrderEvent.OrderShipped
-                        || event instanceof OrderEvent.AddressChanged
-                        || event instanceof OrderEvent.ShipmentWithdrawn
-                        || event instanceof OrderEvent.OrderReady
-                        || event instanceof OrderEvent.StoreMoved
-                        || event instanceof OrderEvent.ReadinessWithdrawn
-                        || event instanceof OrderEvent.WithdrawalRequested
-                        || event instanceof OrderEvent.WithdrawalEnded
-                        || event instanceof OrderEvent.PaymentMethodChosen
-                        || event instanceof OrderEvent.PaymentRequestRevised
-                        || event instanceof OrderEvent.MoneyRecorded
-                        || (event instanceof OrderEvent.OrderPaid paid && paid.again() != null)
-                        || event instanceof OrderEvent.OrderRefunded
-                ? event.orderId() + "/" + event.version()
-                : event.orderId().toString();
-    }
-
-    /// A republished event has the order's present version, which another mail may have in its
-    /// cause. So the audit's name for the mail takes the place of the version.
-    static String causeOf(RepublishedEvent republished) {
-        var event = republished.event();
-        var order = event.orderId().toString();
-        return causeOf(event).equals(order)
-                ? order
-                : order + "/" + republished.item().toLowerCase(Locale.ROOT);
-    }
-
-    /// The pick-up reminder needs a cause of its own. The order's id is the cause of the payment
-    /// reminder and is already settled by then, so a reminder with it would be withdrawn.
-    static String pickupCauseOf(OrderEvent event) {
-        return event.orderId() + "/pickup";
-    }
-
-    /// Whether the request to pay and its reminder are pointless after this event. An authorised
-    /// payment needs nothing more from the customer.
-    static boolean endsReminder(OrderEvent event) {
-        return switch (event) {
-            case OrderEvent.PaymentAuthorized _,
-                    OrderEvent.OrderPaid _,
-                    OrderEvent.PaymentTimedOut _,
-                    OrderEvent.OrderCancelRequested _,
-                    OrderEvent.AddressChanged _,
-                    OrderEvent.OrderShipped _,
-                    OrderEvent.ShipmentWithdrawn _,
-                    OrderEvent.OrderDelivered _,
-                    OrderEvent.DeliveryWithdrawn _,
-                    OrderEvent.OrderReady _,
-                    OrderEvent.ReadinessWithdrawn _,
-                    OrderEvent.WithdrawalRequested _,
-                    OrderEvent.WithdrawalEnded _,
-                    OrderEvent.OrderCollected _,
-                    OrderEvent.OrderRefunded _ ->
-                    true;
-            case OrderEvent.OrderPlaced _,
-                    OrderEvent.PaymentExtended _,
-                    OrderEvent.PaymentPageOpened _,
-                    OrderEvent.OrderReduced _,
-                    OrderEvent.OrderAddedToBox _,
-                    OrderEvent.StoreMoved _,
-                    OrderEvent.RefundFailed _,
-                    OrderEvent.PaymentDisputed _,
-                    OrderEvent.PaymentMethodChosen _,
-                    OrderEvent.MoneyRecorded _,
-                    OrderEvent.PaymentRequestRevised _,
-                    OrderEvent.OrderUpdated _,
-                    OrderEvent.PaymentChargedBack _ ->
-                    false;
-        };
-    }
-
     static MailContent reminderOf(OrderEvent.OrderReady ready) {
         return ready(ready, true);
-    }
-
-    static MailContent reminderOf(OrderOutcome.OrderCompleted completed) {
-        return new OrderMail.PaymentReminder(completed.orderId(), completed.paymentDueAt());
     }
 
     static MailContent reminderOf(OrderEvent.PaymentMethodChosen choice) {
@@ -322,20 +218,6 @@ final class OrderMails {
                 order.extended());
     }
 
-    private static MailContent accepted(OrderOutcome.OrderCompleted completed) {
-        return new OrderAccepted(
-                completed.orderId(),
-                lines(completed.lines()),
-                completed.couponCode(),
-                new Amount(completed.subtotal()),
-                new Amount(completed.discount()),
-                new Amount(completed.total()),
-                completed.paymentDueAt(),
-                completed.servedFromQueue(),
-                null,
-                completed.won());
-    }
-
     private static OrderMail.OrderPaid.Contract contract(Purchase purchase) {
         var vat = purchase.vat();
         return new OrderMail.OrderPaid.Contract(
@@ -354,7 +236,7 @@ final class OrderMails {
                         : new OrderMail.OrderPaid.Vat(vat.percent(), new Amount(vat.amount())));
     }
 
-    private static List<Line> lines(List<PricedLine> lines) {
+    static List<Line> lines(List<PricedLine> lines) {
         return lines.stream().map(OrderMails::line).toList();
     }
 
@@ -365,38 +247,6 @@ final class OrderMails {
 
     private static @Nullable Amount amountIfAny(@Nullable Long units) {
         return units == null ? null : new Amount(units);
-    }
-
-    private static MailContent ended(
-            OrderOutcome.OrderCanceled canceled, @Nullable Instant missed) {
-        if (Boolean.TRUE.equals(canceled.replacement())) {
-            return new OrderMail.ReplacementCanceled(
-                    canceled.orderId(),
-                    canceled.reason() == CancelReason.STOCK_OUT,
-                    missed,
-                    canceled.message());
-        }
-        return switch (canceled.reason()) {
-            case STOCK_OUT -> new OrderMail.OutOfStock(canceled.orderId(), canceled.shortages());
-            case PAYMENT_TIMEOUT -> new OrderMail.OrderTimedOut(canceled.orderId(), missed);
-            // An unknown product does not get the out-of-stock mail, because it will not come back
-            // into stock and has no quantity to report.
-            case PRODUCT_NOT_FOUND,
-                    COUPON_REJECTED,
-                    CUSTOMER_REQUEST,
-                    OPERATOR,
-                    INELIGIBLE,
-                    OVERDUE,
-                    STOCK_LOST,
-                    SOLD_AT_COUNTER,
-                    WAIT_EXPIRED ->
-                    new OrderMail.OrderCanceled(
-                            canceled.orderId(),
-                            canceled.reason(),
-                            canceled.couponProblem(),
-                            missed,
-                            canceled.message());
-        };
     }
 
     record ToCustomer(CustomerId customer, MailContent content) {}

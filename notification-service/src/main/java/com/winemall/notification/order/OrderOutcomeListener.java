@@ -92,7 +92,7 @@ class OrderOutcomeListener extends MailListener<OrderOutcome> {
         Map<MailId, OrderId> accepted = new HashMap<>();
         Set<String> settled = new HashSet<>();
         for (var outcome : outcomes) {
-            var content = OrderMails.contentOf(outcome, deadlines.get(outcome.orderId()));
+            var content = OutcomeMails.contentOf(outcome, deadlines.get(outcome.orderId()));
             if (content == null) {
                 continue;
             }
@@ -112,7 +112,7 @@ class OrderOutcomeListener extends MailListener<OrderOutcome> {
                                 shop.get().zone(),
                                 clock.instant())
                         .map(schedule ->
-                                mail(completed, OrderMails.reminderOf(completed), schedule))
+                                mail(completed, OutcomeMails.reminderOf(completed), schedule))
                         .ifPresent(wanted::add);
             } else if (outcome instanceof OrderCanceled canceled
                     && content instanceof OrderMail.OutOfStock) {

@@ -85,7 +85,7 @@ class OrderProgressListener extends MailListener<OrderEvent> {
         reminders.unsettle(owing(events));
         var notReady = only(OrderEvent.ReadinessWithdrawn.class, events);
         notReady.forEach(
-                it -> reminders.deleteReminder(OrderMails.pickupCauseOf(it), it.version()));
+                it -> reminders.deleteReminder(OrderMailCauses.pickupCauseOf(it), it.version()));
         mails.write(
                 Stream.concat(
                                 events.stream()
@@ -94,7 +94,7 @@ class OrderProgressListener extends MailListener<OrderEvent> {
                                 newOrders(only(OrderEvent.OrderPaid.class, events)))
                         .toList());
         only(OrderEvent.StoreMoved.class, events)
-                .forEach(it -> reminders.moveReminder(OrderMails.pickupCauseOf(it), it));
+                .forEach(it -> reminders.moveReminder(OrderMailCauses.pickupCauseOf(it), it));
         replaceReminders(only(OrderEvent.PaymentMethodChosen.class, events));
         reminders.postponeRequestsToPay(only(OrderEvent.PaymentPageOpened.class, events));
         reminders.extendPayments(only(OrderEvent.PaymentExtended.class, events));
@@ -112,7 +112,7 @@ class OrderProgressListener extends MailListener<OrderEvent> {
         settle(events);
         mails.write(
                 republished.stream()
-                        .flatMap(it -> toCustomer(it.event(), OrderMails.causeOf(it)))
+                        .flatMap(it -> toCustomer(it.event(), OrderMailCauses.causeOf(it)))
                         .toList());
         reminders.extendPickups(only(OrderEvent.OrderReady.class, events));
     }
@@ -171,7 +171,7 @@ class OrderProgressListener extends MailListener<OrderEvent> {
         for (var event : events) {
             if (event instanceof OrderEvent.MoneyRecorded money && money.missing() > 0) {
                 owing.add(event.orderId());
-            } else if (OrderMails.endsReminder(event)) {
+            } else if (OrderMailCauses.endsReminder(event)) {
                 owing.remove(event.orderId());
             }
         }
@@ -183,13 +183,13 @@ class OrderProgressListener extends MailListener<OrderEvent> {
         if (event instanceof OrderEvent.MoneyRecorded money && money.movedTo() != null) {
             return Stream.of(money.movedTo().toString());
         }
-        if (!OrderMails.endsReminder(event)) {
+        if (!OrderMailCauses.endsReminder(event)) {
             return Stream.of();
         }
         var order = event.orderId().toString();
         return event instanceof OrderEvent.OrderCollected
                         || event instanceof OrderEvent.OrderCancelRequested
-                ? Stream.of(order, OrderMails.pickupCauseOf(event))
+                ? Stream.of(order, OrderMailCauses.pickupCauseOf(event))
                 : Stream.of(order);
     }
 
@@ -210,7 +210,7 @@ class OrderProgressListener extends MailListener<OrderEvent> {
                             to,
                             forMerchant));
         }
-        return toCustomer(event, OrderMails.causeOf(event));
+        return toCustomer(event, OrderMailCauses.causeOf(event));
     }
 
     private Stream<Mail> toCustomer(OrderEvent event, String cause) {
@@ -258,7 +258,9 @@ class OrderProgressListener extends MailListener<OrderEvent> {
         boolean isPickup = paid.purchase().storeName() != null;
         return new Mail(
                 id,
-                isPickup ? OrderMails.pickupCauseOf(paid) : paid.orderId() + "/" + paid.version(),
+                isPickup
+                        ? OrderMailCauses.pickupCauseOf(paid)
+                        : paid.orderId() + "/" + paid.version(),
                 null,
                 new Addressee.Staff(to),
                 OrderMails.newOrder(paid),
@@ -271,7 +273,7 @@ class OrderProgressListener extends MailListener<OrderEvent> {
                 .map(schedule ->
                         new Mail(
                                 mails.newId(),
-                                OrderMails.pickupCauseOf(ready),
+                                OrderMailCauses.pickupCauseOf(ready),
                                 new Mail.Source(SOURCE, ready.version()),
                                 new Addressee.Customer(ready.customerId()),
                                 OrderMails.reminderOf(ready),

@@ -11,6 +11,7 @@ import com.winemall.notification.mail.Mail;
 import com.winemall.notification.mail.MailLocks;
 import com.winemall.notification.mail.MailSettings;
 import com.winemall.notification.mail.Mails;
+import com.winemall.notification.mail.UnsentMails;
 import com.winemall.notification.reminder.ReminderPlan.Wanted;
 import com.winemall.notification.reminder.ReminderPlan.Written;
 import com.winemall.notification.reminder.Reminders.Watched;
@@ -41,6 +42,7 @@ public class ReminderTimer {
     private final Reminders reminders;
     private final Lookups lookups;
     private final Mails mails;
+    private final UnsentMails unsentMails;
     private final MailSettings settings;
     private final TransactionOperations transaction;
     private final Clock clock;
@@ -50,6 +52,7 @@ public class ReminderTimer {
             Reminders reminders,
             Lookups lookups,
             Mails mails,
+            UnsentMails unsentMails,
             MailSettings settings,
             TransactionOperations transaction,
             Clock clock,
@@ -57,6 +60,7 @@ public class ReminderTimer {
         this.reminders = reminders;
         this.lookups = lookups;
         this.mails = mails;
+        this.unsentMails = unsentMails;
         this.settings = settings;
         this.transaction = transaction;
         this.clock = clock;
@@ -88,7 +92,7 @@ public class ReminderTimer {
             reminders.watch(release);
             var written = reminders.written(release.id());
             var wanted = plan.wanted(reminders.interested(release.id(), release.wines()), written);
-            mails.deleteWaiting(ReminderPlan.toDelete(wanted, written));
+            unsentMails.deleteWaiting(ReminderPlan.toDelete(wanted, written));
             if (!wines.isEmpty()) {
                 write(plan, wines, ReminderPlan.toWrite(wanted, written));
             }
@@ -131,7 +135,7 @@ public class ReminderTimer {
         transaction.executeWithoutResult(_ -> {
             locks.lock(MailLocks.Group.RELEASES);
             var written = reminders.written(watched.id());
-            mails.deleteWaiting(
+            unsentMails.deleteWaiting(
                     written.stream().filter(Written::waiting).map(Written::id).toList());
             if (calledOff != null) {
                 tell(watched, plan, calledOff, reached(written));

@@ -14,6 +14,7 @@ import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
 import com.winemall.notification.mail.MailLocks;
 import com.winemall.notification.mail.Mails;
+import com.winemall.notification.mail.UnsentMails;
 import jakarta.validation.constraints.Min;
 import java.time.Clock;
 import java.util.Collection;
@@ -43,6 +44,7 @@ public class RestockNotices {
 
     private final RestockSubscriptions subscriptions;
     private final Mails mails;
+    private final UnsentMails unsentMails;
     private final RestockSettings settings;
     private final Clock clock;
     private final MailLocks locks;
@@ -50,11 +52,13 @@ public class RestockNotices {
     RestockNotices(
             RestockSubscriptions subscriptions,
             Mails mails,
+            UnsentMails unsentMails,
             RestockSettings settings,
             Clock clock,
             MailLocks locks) {
         this.subscriptions = subscriptions;
         this.mails = mails;
+        this.unsentMails = unsentMails;
         this.settings = settings;
         this.clock = clock;
         this.locks = locks;
@@ -161,7 +165,7 @@ public class RestockNotices {
     }
 
     private void withdraw(CustomerId customer, ProductId product) {
-        mails.withdraw(customer, MailKind.RESTOCK, causePrefix(product));
+        unsentMails.withdraw(customer, MailKind.RESTOCK, causePrefix(product));
     }
 
     private Mail mail(StockReplenished restock, CustomerId customer) {

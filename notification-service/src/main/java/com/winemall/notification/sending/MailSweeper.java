@@ -1,7 +1,7 @@
 package com.winemall.notification.sending;
 
 import com.winemall.notification.mail.MailStatus;
-import com.winemall.notification.mail.Mails;
+import com.winemall.notification.mail.RecipientChanges;
 import com.winemall.starter.jobs.PollingJob;
 import java.time.Duration;
 import org.slf4j.Logger;
@@ -14,12 +14,12 @@ class MailSweeper implements PollingJob {
 
     private static final Logger log = LoggerFactory.getLogger(MailSweeper.class);
 
-    private final Mails mails;
+    private final RecipientChanges recipients;
     private final MailClaims claims;
     private final MailMetrics metrics;
 
-    MailSweeper(Mails mails, MailClaims claims, MailMetrics metrics) {
-        this.mails = mails;
+    MailSweeper(RecipientChanges recipients, MailClaims claims, MailMetrics metrics) {
+        this.recipients = recipients;
         this.claims = claims;
         this.metrics = metrics;
     }
@@ -44,7 +44,7 @@ class MailSweeper implements PollingJob {
                     .log(
                             "mail in doubt: the sending instance crashed during the call to the provider");
         }
-        mails.releaseOverlooked();
+        recipients.releaseOverlooked();
         return 0;
     }
 }

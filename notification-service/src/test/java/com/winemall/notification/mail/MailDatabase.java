@@ -21,6 +21,8 @@ public final class MailDatabase {
     public final JdbcClient jdbc;
     public final TransactionTemplate transaction;
     public final Mails mails;
+    public final UnsentMails unsent;
+    public final RecipientChanges recipients;
     public final OrderReminders reminders;
     public final MailResends resends;
     public final MailQueries queries;
@@ -47,6 +49,8 @@ public final class MailDatabase {
         jdbc = JdbcClient.create(dataSource);
         transaction = new TransactionTemplate(new JdbcTransactionManager(dataSource));
         mails = new Mails(jdbc, UuidCreator::getTimeOrderedEpoch, TestClock.RUNNING);
+        unsent = new UnsentMails(jdbc);
+        recipients = new RecipientChanges(jdbc, TestClock.RUNNING);
         reminders = new OrderReminders(jdbc, TestClock.RUNNING);
         resends = new MailResends(jdbc, TestClock.RUNNING);
         queries = new MailQueries(jdbc, TestClock.RUNNING);

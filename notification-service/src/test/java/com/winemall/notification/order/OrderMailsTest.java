@@ -84,7 +84,7 @@ class OrderMailsTest {
                         null,
                         true);
 
-        assertThat(OrderMails.contentOf(canceled, null))
+        assertThat(OutcomeMails.contentOf(canceled, null))
                 .isEqualTo(new OrderMail.ReplacementCanceled(order, true, null, null));
     }
 
@@ -106,7 +106,7 @@ class OrderMailsTest {
                         null,
                         null);
 
-        assertThat(OrderMails.contentOf(completed, null))
+        assertThat(OutcomeMails.contentOf(completed, null))
                 .isEqualTo(
                         new OrderAccepted(
                                 order,
@@ -135,7 +135,7 @@ class OrderMailsTest {
                         null,
                         null);
 
-        assertThat(OrderMails.contentOf(canceled, null))
+        assertThat(OutcomeMails.contentOf(canceled, null))
                 .isEqualTo(
                         new OutOfStock(
                                 order,
@@ -149,7 +149,7 @@ class OrderMailsTest {
     void a_cancelled_order_has_its_reason(CancelReason reason) {
         var canceled = canceled(reason, List.of(), CouponProblem.USED, null);
 
-        assertThat(OrderMails.contentOf(canceled, null))
+        assertThat(OutcomeMails.contentOf(canceled, null))
                 .isEqualTo(
                         new OrderMail.OrderCanceled(order, reason, CouponProblem.USED, null, null));
     }
@@ -158,9 +158,9 @@ class OrderMailsTest {
     void a_timed_out_order_contains_its_deadline_if_that_is_known() {
         var canceled = canceled(CancelReason.PAYMENT_TIMEOUT, List.of(), null, null);
 
-        assertThat(OrderMails.contentOf(canceled, NOW))
+        assertThat(OutcomeMails.contentOf(canceled, NOW))
                 .isEqualTo(new OrderMail.OrderTimedOut(order, NOW));
-        assertThat(OrderMails.contentOf(canceled, null))
+        assertThat(OutcomeMails.contentOf(canceled, null))
                 .isEqualTo(new OrderMail.OrderTimedOut(order, null));
     }
 
@@ -182,7 +182,7 @@ class OrderMailsTest {
                         null,
                         null);
 
-        assertThat(OrderMails.contentOf(completed, null))
+        assertThat(OutcomeMails.contentOf(completed, null))
                 .isEqualTo(
                         new OrderAccepted(
                                 order,
@@ -277,7 +277,7 @@ class OrderMailsTest {
         for (var reason : List.of(CancelReason.CUSTOMER_REQUEST, CancelReason.OPERATOR)) {
             var canceled = canceled(reason, List.of(), null, "see https://evil.example");
 
-            assertThat(OrderMails.contentOf(canceled, null))
+            assertThat(OutcomeMails.contentOf(canceled, null))
                     .isEqualTo(new OrderMail.OrderCanceled(order, reason, null, null, null));
         }
     }
@@ -288,7 +288,7 @@ class OrderMailsTest {
                 new OrderAwaitingStock(
                         order, 1, customer, wine, LocalizedText.of("Barolo", "바롤로"), 7, NOW);
 
-        assertThat(OrderMails.contentOf(waiting, null))
+        assertThat(OutcomeMails.contentOf(waiting, null))
                 .isEqualTo(
                         new OfferMail.QueueJoined(
                                 "Barolo",
@@ -300,7 +300,7 @@ class OrderMailsTest {
 
     @Test
     void committed_stock_causes_no_mail() {
-        assertThat(OrderMails.contentOf(new OrderStockCommitted(order, 4, customer), null))
+        assertThat(OutcomeMails.contentOf(new OrderStockCommitted(order, 4, customer), null))
                 .isNull();
     }
 

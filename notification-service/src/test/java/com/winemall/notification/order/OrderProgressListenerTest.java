@@ -30,7 +30,7 @@ class OrderProgressListenerTest {
 
         assertThat(mail.schedule().dueAt()).isEqualTo(NOW.plusSeconds(30));
         assertThat(mail.schedule().expiresAt()).isAfter(mail.schedule().dueAt());
-        assertThat(mail.cause()).isEqualTo(OrderMails.pickupCauseOf(paid));
+        assertThat(mail.cause()).isEqualTo(OrderMailCauses.pickupCauseOf(paid));
         assertThat(OrderProgressListener.settled(paid)).doesNotContain(mail.cause());
     }
 

@@ -46,6 +46,7 @@ import com.winemall.contracts.user.UserEvent.CustomerRegistered;
 import com.winemall.notification.NotificationTest;
 import com.winemall.notification.mail.MailLocks;
 import com.winemall.notification.mail.Mails;
+import com.winemall.notification.mail.UnsentMails;
 import com.winemall.notification.provider.ses.SesServer;
 import com.winemall.notification.restock.RestockNotices.RestockSettings;
 import com.winemall.notification.sending.MailSending;
@@ -313,11 +314,13 @@ class RestockServiceIT {
     }
 
     @Test
-    void without_the_setting_only_customers_who_ask_get_a_notice(@Autowired MailLocks locks) {
+    void without_the_setting_only_customers_who_ask_get_a_notice(
+            @Autowired UnsentMails unsentMails, @Autowired MailLocks locks) {
         var askedOnly =
                 new RestockNotices(
                         restockSubscriptions,
                         mails,
+                        unsentMails,
                         new RestockSettings(false, 3),
                         TestClock.RUNNING,
                         locks);

@@ -149,7 +149,7 @@ class MailsIT {
         insert(customer);
         assertThat(database.overlooked()).isEqualTo(1);
 
-        assertThat(mails.releaseOverlooked()).isEqualTo(1);
+        assertThat(database.recipients.releaseOverlooked()).isEqualTo(1);
         assertThat(database.summary(mail).status()).isEqualTo(MailStatus.PENDING);
         assertThat(database.overlooked()).isZero();
     }
@@ -191,7 +191,7 @@ class MailsIT {
         claims.finish(List.of(attempt(claimed, new SendResult.Sent("message"))));
         leave(customer);
 
-        mails.drop(Set.of(customer));
+        database.recipients.drop(Set.of(customer));
 
         assertThat(database.summary(mail).status()).isEqualTo(MailStatus.SENT);
         assertThat(resend(mail)).isFalse();
@@ -214,7 +214,7 @@ class MailsIT {
         assertThat(database.summary(overdue).status()).isEqualTo(MailStatus.RECIPIENT_LEFT);
 
         leave(customer);
-        mails.drop(Set.of(customer));
+        database.recipients.drop(Set.of(customer));
 
         assertThat(database.summary(mail).status()).isEqualTo(MailStatus.RECIPIENT_LEFT);
         assertThat(database.count("claim is not null or handed_at is not null")).isZero();
@@ -400,13 +400,13 @@ class MailsIT {
         var released = SomeMails.reminder(customer, in(60), in(120));
         database.write(List.of(released));
         insert(customer);
-        mails.release(Set.of(customer));
+        database.recipients.release(Set.of(customer));
 
         assertThat(claim()).isEmpty();
         assertThat(database.summary(released).status()).isEqualTo(MailStatus.PENDING);
 
         database.jdbc.sql("update mail set status = 'WAITING_FOR_ADDRESS'").update();
-        assertThat(mails.releaseOverlooked()).isEqualTo(1);
+        assertThat(database.recipients.releaseOverlooked()).isEqualTo(1);
         assertThat(claim()).isEmpty();
     }
 
@@ -433,7 +433,7 @@ class MailsIT {
         database.reminders.extendPayments(
                 List.of(new PaymentExtended(SomeMails.ORDER, 2, later, later)));
         insert(customer);
-        mails.release(Set.of(customer));
+        database.recipients.release(Set.of(customer));
 
         assertThat(claim()).isEmpty();
         assertThat(database.count("status = 'PENDING' and expires_at - due_at < '2 minutes'"))
@@ -448,7 +448,8 @@ class MailsIT {
         var anotherCustomer = restock("wine/restock/3", database.customer("ko"));
         database.write(List.of(unwanted, anotherWine, anotherCustomer));
 
-        assertThat(mails.withdraw(customer, MailKind.RESTOCK, "wine/restock/")).isEqualTo(1);
+        assertThat(database.unsent.withdraw(customer, MailKind.RESTOCK, "wine/restock/"))
+                .isEqualTo(1);
 
         assertThat(database.summary(unwanted).status()).isEqualTo(MailStatus.WITHDRAWN);
         assertThat(database.count(MailStatus.PENDING)).isEqualTo(2);

@@ -43,7 +43,7 @@ final class TestSender implements AutoCloseable {
             EmailGateway gateway,
             MailSettings settings) {
         var metrics = new MailMetrics(meters);
-        var sweeper = new MailSweeper(database.mails, mails, metrics);
+        var sweeper = new MailSweeper(database.recipients, mails, metrics);
         starts = MailCommits.mailStarts(mails);
         results = MailCommits.mailResults(mails);
         sender =

@@ -6,7 +6,7 @@ import com.winemall.contracts.outcome.OrderOutcome;
 import com.winemall.notification.content.MailContent;
 import java.util.Optional;
 
-/// It is in this package to reach the real [OrderMails].
+/// It is in this package to reach the real [OrderMails] and [OutcomeMails].
 public final class SimulatedMails {
 
     private SimulatedMails() {}
@@ -15,11 +15,11 @@ public final class SimulatedMails {
     public static Optional<MailContent> of(Message message) {
         return message instanceof OrderEvent event
                 ? Optional.ofNullable(OrderMails.mailOf(event)).map(OrderMails.ToCustomer::content)
-                : Optional.ofNullable(OrderMails.contentOf((OrderOutcome) message, null));
+                : Optional.ofNullable(OutcomeMails.contentOf((OrderOutcome) message, null));
     }
 
     /// Returns the cause of that mail. A cause has at most one mail of each kind.
     public static String causeOf(Message message) {
-        return message instanceof OrderEvent event ? OrderMails.causeOf(event) : message.key();
+        return message instanceof OrderEvent event ? OrderMailCauses.causeOf(event) : message.key();
     }
 }
