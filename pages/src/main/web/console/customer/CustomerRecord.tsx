@@ -76,7 +76,9 @@ export function CustomerRecord({ of: member, reload }: Props) {
                 defaultValue={record.note}
               />
             </Action>
-            {mayCall("POST /api/customer-groups/{id}/members") && <GroupsOf of={member} reload={changed} />}
+            {mayCall("POST /api/customer-groups/{id}/members") && (
+              <GroupsOf of={member} reload={changed} />
+            )}
           </div>
           {record.advertising.length > 0 && (
             <details>

@@ -116,17 +116,19 @@ export function OrderActions({ order, withdrawals, reload }: Props) {
           <ShipmentFields />
         </Action>
       )}
-      {mayCall("POST /api/orders/{id}/delivery") && order.status === "SHIPPING" && !order.refunded && (
-        <Action
-          title={text.deliver}
-          isMain={next === "deliver"}
-          done={text.saved}
-          button={text.deliverNow}
-          action={() => post("delivery", {})}
-        >
-          <p>{text.deliverDetail}</p>
-        </Action>
-      )}
+      {mayCall("POST /api/orders/{id}/delivery") &&
+        order.status === "SHIPPING" &&
+        !order.refunded && (
+          <Action
+            title={text.deliver}
+            isMain={next === "deliver"}
+            done={text.saved}
+            button={text.deliverNow}
+            action={() => post("delivery", {})}
+          >
+            <p>{text.deliverDetail}</p>
+          </Action>
+        )}
       {mayGiveOut && isPaid && (
         <a class="button" href={benchOf(order)}>
           {text.checkBottles}
@@ -145,26 +147,30 @@ export function OrderActions({ order, withdrawals, reload }: Props) {
           <p>{text.unpackDetail}</p>
         </Action>
       )}
-      {mayCall("POST /api/orders/{id}/shipment") && order.status === "SHIPPING" && !order.refunded && (
-        <Action
-          title={text.correctShipment}
-          done={text.saved}
-          button={text.saveShipment}
-          action={ship}
-        >
-          <ShipmentFields of={order.shipment} />
-        </Action>
-      )}
-      {mayCall("DELETE /api/orders/{id}/shipment") && order.status === "SHIPPING" && !order.refunded && (
-        <Action
-          title={text.undoShipment}
-          done={text.saved}
-          button={text.undoShipmentNow}
-          action={undo("shipment")}
-        >
-          <p>{text.undoShipmentDetail}</p>
-        </Action>
-      )}
+      {mayCall("POST /api/orders/{id}/shipment") &&
+        order.status === "SHIPPING" &&
+        !order.refunded && (
+          <Action
+            title={text.correctShipment}
+            done={text.saved}
+            button={text.saveShipment}
+            action={ship}
+          >
+            <ShipmentFields of={order.shipment} />
+          </Action>
+        )}
+      {mayCall("DELETE /api/orders/{id}/shipment") &&
+        order.status === "SHIPPING" &&
+        !order.refunded && (
+          <Action
+            title={text.undoShipment}
+            done={text.saved}
+            button={text.undoShipmentNow}
+            action={undo("shipment")}
+          >
+            <p>{text.undoShipmentDetail}</p>
+          </Action>
+        )}
       {mayCall("DELETE /api/orders/{id}/delivery") && order.status === "DELIVERED" && (
         <Action
           title={text.undoDelivery}
@@ -203,9 +209,10 @@ export function OrderActions({ order, withdrawals, reload }: Props) {
         order.hold !== "IN_DOUBT" && (
           <RefundForm order={order} withdrawals={withdrawals} reload={reload} />
         )}
-      {mayCall("POST /api/orders/{id}/replacements") && GONE_OUT.includes(order.status) && !order.hold && !order.refunded && (
-        <ReplacementForm order={order} reload={reload} />
-      )}
+      {mayCall("POST /api/orders/{id}/replacements") &&
+        GONE_OUT.includes(order.status) &&
+        !order.hold &&
+        !order.refunded && <ReplacementForm order={order} reload={reload} />}
       {dueAt && (
         <Action
           title={order.status === "READY" ? text.moreTimeToCollect : text.moreTimeToPay}

@@ -128,7 +128,9 @@ export function PackingPage() {
   };
   return (
     <Board title={text.areas.packing}>
-      {mayCall("POST /api/orders/{id}/packing") && <Steps q={search.q} isPickupOnly={isPickupOnly} />}
+      {mayCall("POST /api/orders/{id}/packing") && (
+        <Steps q={search.q} isPickupOnly={isPickupOnly} />
+      )}
       <SearchForm label={text.find} hint={text.findOrder}>
         <Select
           name="status"
@@ -179,16 +181,18 @@ export function PackingPage() {
         isPaged
         aside={
           <>
-            {status === "PREPARING" && mayCall("POST /api/orders/{id}/shipment") && !isPickupOnly && (
-              <ConfirmButton
-                label={text.packAll}
-                title={text.packAll}
-                keep={text.notNow}
-                action={() => packAll(search, (order) => attempt(order.id, () => pack(order)))}
-              >
-                <p>{text.packDetail}</p>
-              </ConfirmButton>
-            )}
+            {status === "PREPARING" &&
+              mayCall("POST /api/orders/{id}/shipment") &&
+              !isPickupOnly && (
+                <ConfirmButton
+                  label={text.packAll}
+                  title={text.packAll}
+                  keep={text.notNow}
+                  action={() => packAll(search, (order) => attempt(order.id, () => pack(order)))}
+                >
+                  <p>{text.packDetail}</p>
+                </ConfirmButton>
+              )}
             <button
               class="button"
               type="button"

@@ -207,7 +207,9 @@ export function WinePage({ id }: { id: string }) {
           none={text.noMovements}
           isPaged
         />
-        {mayCall("POST /api/products/{id}/photos") && <WinePhoto wine={wine.data} reload={wine.reload} />}
+        {mayCall("POST /api/products/{id}/photos") && (
+          <WinePhoto wine={wine.data} reload={wine.reload} />
+        )}
         <Replenishments of={id} span={12} />
       </div>
     </Page>
