@@ -63,7 +63,7 @@ class MailClaims implements RetentionPolicyProvider {
 
     @Override
     public List<RetentionPolicy> retentionPolicies() {
-        return List.of(allowances.retentionPolicy());
+        return List.of(quotas.retentionPolicy());
     }
 
     /// Claims mails that are due, as many as the rate and the caller allow. If an instance crashes
