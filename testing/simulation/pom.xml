@@ -111,7 +111,7 @@
                     <class>com.winemall.product.stock.Hold</class>
                     <class>com.winemall.product.stock.Hold$*</class>
                     <class>com.winemall.product.stock.OrderHolds</class>
-                    <class>com.winemall.product.stock.ReservationQueue</class>
+                    <class>com.winemall.product.stock.BackorderQueue</class>
                     <class>com.winemall.product.stock.ReservationReplies</class>
                     <class>com.winemall.product.stock.Reservations</class>
                     <class>com.winemall.product.stock.Returns</class>

@@ -52,7 +52,7 @@ export type SaleEvent = Api["EventView"];
 export type BallotView = NonNullable<SaleEvent["ballot"]>;
 export type OwnAllocation = Api["OwnAllocation"];
 
-export type OwnWish = Api["OwnWish"];
+export type OwnRequest = Api["OwnWish"];
 
 /** A customer's entry in a sale event. */
 export type Entry = Narrowed<

@@ -37,7 +37,7 @@ export function CouponsPage() {
             cell: ({ remaining, quantity }) => `${number(remaining)} / ${number(quantity)}`,
             isAmount: true,
           },
-          { title: text.inQueue, cell: ({ waiting }) => number(waiting), isAmount: true },
+          { title: text.onWaitlist, cell: ({ waiting }) => number(waiting), isAmount: true },
           { title: text.until, cell: ({ validUntil }) => day(validUntil) },
           {
             title: text.action,
@@ -132,7 +132,7 @@ const Close = ({ campaign, update }: ActionProps) => (
   >
     <ol class="preview">
       <li>{text.notGivenOut({ left: campaign.remaining })}</li>
-      {campaign.waiting > 0 && <li>{text.queueEnds({ waiting: campaign.waiting })}</li>}
+      {campaign.waiting > 0 && <li>{text.waitlistEnds({ waiting: campaign.waiting })}</li>}
       <li>{text.discountsStay}</li>
     </ol>
     <label class="check">

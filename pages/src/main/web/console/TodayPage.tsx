@@ -195,9 +195,9 @@ function ToDecide({ events }: { events: SaleEvent[] | undefined }) {
 }
 
 function LowStock() {
-  const factory = useLoaded(apiPath("/api/replenishments", { size: 100 }), () => 30_000);
+  const supplier = useLoaded(apiPath("/api/replenishments", { size: 100 }), () => 30_000);
   const orderedFor = (id: string) =>
-    factory.data?.content.find(
+    supplier.data?.content.find(
       ({ productId, status }) => productId === id && status !== "FULFILLED",
     );
   return (
@@ -213,15 +213,15 @@ function LowStock() {
           cell: (wine) => <a href={`/console/stock/${wine.id}`}>{titleOf(wine)}</a>,
         },
         { title: text.left, cell: ({ available }) => number(available), isAmount: true },
-        { title: text.inQueue, cell: ({ waiting }) => number(waiting), isAmount: true },
+        { title: text.backorders, cell: ({ waiting }) => number(waiting), isAmount: true },
         {
-          title: text.factory,
+          title: text.supplierOrders,
           cell: ({ id }) => {
             const order = orderedFor(id);
             return order
-              ? text.factoryOrder({
+              ? text.supplierOrder({
                   units: order.quantity,
-                  state: text.factoryStates[order.status],
+                  state: text.supplierStates[order.status],
                 })
               : "–";
           },

@@ -18,7 +18,7 @@ import { download } from "../download";
 import { Figure } from "../Fact";
 import { OrderLink } from "../order/OrdersPage";
 import paths from "../paths.json";
-import { CallOffButton, CallOffProgress, CallOffWine } from "../release/CallOff";
+import { CancelSaleButton, CancellationProgress, CancelWine } from "../release/CancelSale";
 import { ItemTable, useChosenItem, WineTitle } from "../release/ItemTable";
 import { Rows } from "../Rows";
 import { EarningsLink } from "../reports/EarningsLink";
@@ -76,13 +76,13 @@ export function AllocationPage({ id }: { id: string }) {
           <EarningsLink of={it.id} />
           <Actions
             allocation={it}
-            canCallOff={!!event.data && !event.data.calledOff}
+            canCancel={!!event.data && !event.data.calledOff}
             reload={reload}
           />
         </>
       }
     >
-      {event.data?.calledOff && <CallOffProgress of={id} />}
+      {event.data?.calledOff && <CancellationProgress of={id} />}
       {isRunning(it) && <SharedChanges allocation={it} reload={reload} />}
       <ItemTable
         items={itemsOf(it)}
@@ -90,7 +90,7 @@ export function AllocationPage({ id }: { id: string }) {
         choose={choose}
         stateOf={(of) =>
           of.calledOff ? (
-            <span class="badge ended">{text.offer.calledOff}</span>
+            <span class="badge ended">{text.offer.saleCancelled}</span>
           ) : (
             <AllocationState of={of} />
           )
@@ -109,7 +109,7 @@ export function AllocationPage({ id }: { id: string }) {
       {/* The key empties the forms, so that nothing that was typed for one wine changes another. */}
       <Fragment key={productId}>
         {item.calledOff && itemsOf(it).some((other) => !other.calledOff) && (
-          <CallOffProgress of={id} productId={productId} />
+          <CancellationProgress of={id} productId={productId} />
         )}
         <Summary allocation={it} item={item} reload={reload} />
       </Fragment>
@@ -214,14 +214,14 @@ function Summary({ allocation, item, reload }: ItemProps) {
               {money(price ?? wine.price)}.{" "}
             </>
           )}
-          {words.until}: {longDay(endsAt)} {time(endsAt)}. {words.wishOrder} {words.leftover}:{" "}
+          {words.until}: {longDay(endsAt)} {time(endsAt)}. {words.grantOrder} {words.leftover}:{" "}
           {words.destinations[leftover.to]}.{" "}
           {!!minimumBottles && text.offer.minimumIs({ bottles: minimumBottles })}
         </p>
         <div class="actions">
           <Changes allocation={allocation} item={item} reload={reload} />
           {items.length > 1 && !item.calledOff && (
-            <CallOffWine of={id} productId={productId} reload={reload} />
+            <CancelWine of={id} productId={productId} reload={reload} />
           )}
         </div>
       </div>
@@ -229,7 +229,7 @@ function Summary({ allocation, item, reload }: ItemProps) {
   );
 }
 
-function Actions({ allocation, canCallOff, reload }: Props & { canCallOff: boolean }) {
+function Actions({ allocation, canCancel, reload }: Props & { canCancel: boolean }) {
   const words = text.allocation;
   const send = (action: "open" | "close") => async () => {
     await call("POST", apiPath(`/api/events/{id}/${action}`, { id: allocation.id }));
@@ -256,11 +256,11 @@ function Actions({ allocation, canCallOff, reload }: Props & { canCallOff: boole
           <p>{words.closeDetail}</p>
         </ConfirmButton>
       )}
-      {canCallOff && (
-        <CallOffButton
+      {canCancel && (
+        <CancelSaleButton
           of={allocation.id}
-          title={words.callOffTitle}
-          detail={words.callOffDetail}
+          title={words.cancelSaleTitle}
+          detail={words.cancelSaleDetail}
           reload={reload}
         />
       )}

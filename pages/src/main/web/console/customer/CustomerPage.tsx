@@ -160,8 +160,8 @@ function Event({ event }: { event: Participation }) {
           {story} {order && <OrderLink id={order.id} />}
         </p>
       ))}
-      {wished > 0 && <p>{words.wish({ wished, granted: event.granted, isOver })}</p>}
-      {calledOff && <p>{words.calledOff({ message: calledOff })}</p>}
+      {wished > 0 && <p>{words.request({ wished, granted: event.granted, isOver })}</p>}
+      {calledOff && <p>{words.saleCancelled({ message: calledOff })}</p>}
     </li>
   );
 }

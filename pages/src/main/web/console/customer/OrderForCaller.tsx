@@ -31,7 +31,7 @@ export function OrderForCaller({ customer, onPlaced }: { customer: Member; onPla
     setPlaced(undefined);
   };
   const submit = (event: SubmitEvent) => {
-    const { couponCode, queue } = fieldsOf(event);
+    const { couponCode, backorder } = fieldsOf(event);
     const body: NewOrder = {
       lines: lines.map(({ wine, quantity }) => ({
         productId: wine.id,
@@ -39,7 +39,7 @@ export function OrderForCaller({ customer, onPlaced }: { customer: Member; onPla
         shownPrice: wine.price,
       })),
       ...(couponCode && { couponCode }),
-      ...(queue && { whenOutOfStock: "RESERVE" }),
+      ...(backorder && { whenOutOfStock: "RESERVE" }),
     };
     void run(async () => {
       setPlaced(
@@ -74,8 +74,8 @@ export function OrderForCaller({ customer, onPlaced }: { customer: Member; onPla
           {isShort &&
             (lines.length === 1 ? (
               <label class="check">
-                <input type="checkbox" name="queue" />
-                <span>{words.queue}</span>
+                <input type="checkbox" name="backorder" />
+                <span>{words.backorder}</span>
               </label>
             ) : (
               <p class="notice warning">{words.tooFew}</p>

@@ -68,7 +68,7 @@ function storyOfAttempt(event: Participation, { result, at, position, lastSoldAt
     case "SOLD_OUT":
       return `${words.soldOut({ at: came })} ${lastSoldAt ? words.lastSold({ at: during(event, lastSoldAt, format) }) : ""}`;
     case "WAITING":
-      return words.inQueue({ at: came, place: ordinal(position!) });
+      return words.onWaitlist({ at: came, place: ordinal(position!) });
     case "NOT_SERVED":
       return words.notServed({ at: came, place: ordinal(position!) });
     case "EVENT_NOT_OPEN":

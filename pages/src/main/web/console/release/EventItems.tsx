@@ -16,12 +16,12 @@ import { Section } from "../Section";
 import { CaseNotice } from "../stock/CaseNotice";
 import { Amount } from "../stock/WineFields";
 import { text } from "../text";
-import { CallOffProgress, CallOffWine } from "./CallOff";
+import { CancellationProgress, CancelWine } from "./CancelSale";
 import { Holders } from "./Entries";
 import { EventState } from "./EventState";
 import { ItemTable, useChosenItem } from "./ItemTable";
 import { useWine } from "./useWine";
-import { Wishes } from "./Wishes";
+import { AllocationRequests } from "./AllocationRequests";
 import { WriteOff } from "./WriteOff";
 
 type Props = { event: SaleEvent; reload: () => Promise<void> };
@@ -43,16 +43,16 @@ export function EventItems({ event, reload }: Props) {
           [text.price, ({ price }) => (price ? money(price) : text.offer.listPrice)],
           [text.perCustomer, (it) => number(it.perCustomer)],
           [text.left, (it) => `${number(it.remaining)} / ${number(it.quantity)}`],
-          ...(ballot ? [] : [[text.inQueue, (it: EventItem) => number(it.waiting)] as const]),
+          ...(ballot ? [] : [[text.onWaitlist, (it: EventItem) => number(it.waiting)] as const]),
         ]}
       />
       {/* The key empties the forms, so that nothing that was typed for one wine changes another. */}
       <Fragment key={productId}>
-        {item.calledOff && !event.calledOff && <CallOffProgress of={id} productId={productId} />}
+        {item.calledOff && !event.calledOff && <CancellationProgress of={id} productId={productId} />}
         <Bottles event={event} item={item} reload={reload} />
         {item.status !== "SCHEDULED" && !ballot && (
           <>
-            <Wishes of={id} item={item} />
+            <AllocationRequests of={id} item={item} />
             <Holders of={id} productId={productId} />
           </>
         )}
@@ -78,7 +78,7 @@ function Bottles({ event, item, reload }: ItemProps) {
         <Figure name={text.ofBottles} value={item.quantity} />
         {counted && <Figure name={text.sides.held} value={counted.held} />}
         {counted && <Figure name={text.sides.sold} value={counted.sold} />}
-        {!ballot && <Figure name={text.inQueue} value={item.waiting} />}
+        {!ballot && <Figure name={text.onWaitlist} value={item.waiting} />}
       </dl>
       <p class="soft">
         {wine && (
@@ -99,7 +99,7 @@ function Bottles({ event, item, reload }: ItemProps) {
       <div class="actions">
         {item.status !== "CLOSED" && <Changes event={event} item={item} reload={reload} />}
         {itemsOf(event).length > 1 && !item.calledOff && (
-          <CallOffWine of={id} productId={productId} reload={reload} />
+          <CancelWine of={id} productId={productId} reload={reload} />
         )}
       </div>
     </Section>

@@ -15,7 +15,7 @@ import paths from "../paths.json";
 import { EarningsLink } from "../reports/EarningsLink";
 import { Section } from "../Section";
 import { text } from "../text";
-import { CallOffButton, CallOffProgress } from "./CallOff";
+import { CancelSaleButton, CancellationProgress } from "./CancelSale";
 import { Ballot } from "./Ballot";
 import { Entries, Winners } from "./Entries";
 import { EventItems } from "./EventItems";
@@ -55,7 +55,7 @@ export function EventPage({ id }: { id: string }) {
         </>
       }
     >
-      {it.calledOff && <CallOffProgress of={id} />}
+      {it.calledOff && <CancellationProgress of={id} />}
       {it.ballot && <Ballot event={it} ballot={it.ballot} />}
       <EventItems event={it} reload={event.reload} />
       {it.ballot?.stage === "DRAWN" && <Winners of={id} />}
@@ -151,10 +151,10 @@ function Actions({ event, reload }: { event: SaleEvent; reload: () => Promise<vo
         </ConfirmButton>
       )}
       {!event.calledOff && (
-        <CallOffButton
+        <CancelSaleButton
           of={event.id}
-          title={words.callOffTitle}
-          detail={text.callOffDetail}
+          title={words.cancelSaleTitle}
+          detail={text.cancelSaleDetail}
           reload={reload}
         />
       )}

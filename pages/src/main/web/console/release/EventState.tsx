@@ -19,7 +19,7 @@ export function EventState({ of: it }: { of: State }) {
   return (
     <>
       <span class={`badge ${isWaiting ? "warning" : eventLook(it)}`}>
-        {it.calledOff ? text.offer.calledOff : state}
+        {it.calledOff ? text.offer.saleCancelled : state}
       </span>{" "}
       {missing > 0 && <span class="badge danger">{text.missingShort({ units: missing })}</span>}
     </>

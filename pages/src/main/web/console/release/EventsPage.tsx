@@ -48,7 +48,7 @@ export function EventsPage() {
             isAmount: true,
           },
           {
-            title: text.inQueue,
+            title: text.onWaitlist,
             cell: (it) => number(sumOf(itemsOf(it), "waiting")),
             isAmount: true,
           },

@@ -92,7 +92,7 @@ function WineLink({ id }: { id: string }) {
 /** The requests to the factory. */
 export const Replenishments = ({ of, span }: { of?: string; span: number }) => (
   <Rows
-    title={text.factory}
+    title={text.supplierOrders}
     span={span}
     path={apiPath("/api/replenishments", { size: 10, productId: of })}
     idOf={({ id }) => id}
@@ -104,7 +104,7 @@ export const Replenishments = ({ of, span }: { of?: string; span: number }) => (
         cell: ({ status, attempts, lastError }) => (
           <>
             <span class={status === "FAILED" ? "badge danger" : "badge"}>
-              {text.factoryStates[status]}
+              {text.supplierStates[status]}
             </span>{" "}
             {attempts > 1 && text.time({ count: attempts })}
             {lastError && status !== "FULFILLED" && (
@@ -118,6 +118,6 @@ export const Replenishments = ({ of, span }: { of?: string; span: number }) => (
       },
       { title: text.since, cell: ({ createdAt }) => <Since at={createdAt} />, isAmount: true },
     ]}
-    none={text.noFactoryOrders}
+    none={text.noSupplierOrders}
   />
 );

@@ -120,7 +120,7 @@ export function WineList({ search }: { search: WineSearch }) {
           { title: text.sku, cell: ({ sku }) => sku && <code>{sku}</code> },
           { title: messages.shelf.price, cell: ({ price }) => money(price), isAmount: true },
           { title: text.left, cell: left, isAmount: true },
-          { title: text.inQueue, cell: ({ waiting }) => number(waiting), isAmount: true },
+          { title: text.backorders, cell: ({ waiting }) => number(waiting), isAmount: true },
         ]}
         none={text.noWines}
         isPaged

@@ -250,7 +250,7 @@ function StockBar({ stock }: { stock: Stock }) {
           <i class={`series-${colour}`} style={{ "--value": value }} />
         ))}
       </div>
-      <p class="soft">{text.waitingInQueue({ orders: stock.waiting })}</p>
+      <p class="soft">{text.backorderCount({ orders: stock.waiting })}</p>
       {stock.missing > 0 && (
         <p class="notice warning">
           <a href={paths.counter}>{text.counter.missing({ missing: stock.missing })}</a>

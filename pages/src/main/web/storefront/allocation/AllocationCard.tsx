@@ -8,7 +8,7 @@ import { dayAndTime, money } from "../../common/format";
 import { Label } from "../../common/pictures";
 import { useLoaded } from "../../common/useLoaded";
 import { Quantity } from "../Quantity";
-import { Wish } from "../release/Wish";
+import { RequestMore } from "../release/RequestMore";
 import { titleOf } from "../../common/wineTexts";
 import { PerLitre } from "../../common/Price";
 import { sharesOf } from "../../common/sales";
@@ -51,13 +51,13 @@ function OneShare({ allocation, reload }: Props) {
           <p style={{ whiteSpace: "pre-line" }}>{allocation.message}</p>
         )}
         {allocation.calledOff ? (
-          <CalledOff words={allocation.calledOff} />
+          <Cancelled words={allocation.calledOff} />
         ) : (
           orders.map((order) => (
             <p key={order.orderId}>
               {text.order({ count: order.quantity, isPaid: order.paid, pack })}{" "}
               <a href={`/orders/${order.orderId}`}>
-                {order.paid ? releaseTexts.wish.order : text.pay}
+                {order.paid ? releaseTexts.request.order : text.pay}
               </a>
             </p>
           ))
@@ -66,24 +66,24 @@ function OneShare({ allocation, reload }: Props) {
           <Take pack={pack} key={quantity - taken} allocation={allocation} reload={reload} />
         )}
         {isOpen && (
-          <Wish
+          <RequestMore
             event={eventId}
             productId={productId}
-            detail={text.wishOrder({ pack })}
+            detail={text.grantOrder({ pack })}
             pack={pack}
           />
         )}
-        {status === "GRANTING" && wished > allocation.granted && <p>{text.wishPending}</p>}
+        {status === "GRANTING" && wished > allocation.granted && <p>{text.requestPending}</p>}
       </div>
     </section>
   );
 }
 
-const CalledOff = ({ words }: { words: string }) => (
+const Cancelled = ({ words }: { words: string }) => (
   <>
     <p class="notice">{words}</p>
     <p>
-      {messages.release.calledOffDetail} <a href="/orders">{messages.release.yourOrders}</a>
+      {messages.release.refundNote} <a href="/orders">{messages.release.yourOrders}</a>
     </p>
   </>
 );
@@ -91,9 +91,9 @@ const CalledOff = ({ words }: { words: string }) => (
 function headline({ calledOff, status, quantity, taken, endsAt }: OwnAllocation, pack: number) {
   const text = releaseTexts.allocation;
   const until = dayAndTime(endsAt);
-  if (calledOff) return text.calledOff;
+  if (calledOff) return text.cancelled;
   if (status !== "OPEN") return text.ended({ at: until });
-  if (quantity === 0) return text.canWish({ until });
+  if (quantity === 0) return text.canRequest({ until });
   return taken < quantity
     ? text.yours({ count: quantity - taken, until, pack })
     : text.taken({ count: taken, pack });

@@ -8,7 +8,7 @@ import { unitsLeft, sharesOf } from "../../common/sales";
 import { useChoice } from "../offer/choice";
 import { ChoiceBar, OfferedWines } from "../offer/OfferedWines";
 import { useWines } from "../offer/useWines";
-import { Wishes } from "../offer/Wishes";
+import { AllocationRequests } from "../offer/AllocationRequests";
 import { useShare } from "./useShare";
 
 const text = releaseTexts.allocation;
@@ -59,10 +59,10 @@ const takenOf = (allocation: OwnAllocation) =>
 function headline(allocation: OwnAllocation) {
   const until = dayAndTime(allocation.endsAt);
   const count = sharesOf(allocation).filter((it) => unitsLeft(it) > 0).length;
-  if (allocation.calledOff) return text.calledOff;
+  if (allocation.calledOff) return text.cancelled;
   if (allocation.status !== "OPEN") return text.ended({ at: until });
   if (count > 0) return offerTexts.yours({ count, until });
-  return takenOf(allocation) > 0 ? offerTexts.taken : text.canWish({ until });
+  return takenOf(allocation) > 0 ? offerTexts.taken : text.canRequest({ until });
 }
 
 function Shares({ allocation, reload, isPaid }: Props & { isPaid: boolean }) {
@@ -95,7 +95,7 @@ function Shares({ allocation, reload, isPaid }: Props & { isPaid: boolean }) {
                 <a href={`/orders/${orderId}`}>{messages.queue.showOrder}</a>
               </p>
             ))}
-            {status === "GRANTING" && wished > granted && <p>{text.wishPending}</p>}
+            {status === "GRANTING" && wished > granted && <p>{text.requestPending}</p>}
           </>
         )}
       </OfferedWines>
@@ -116,7 +116,7 @@ function Shares({ allocation, reload, isPaid }: Props & { isPaid: boolean }) {
         </div>
       )}
       {allocation.status === "OPEN" && (
-        <Wishes event={eventId} items={items} detail={text.wishOrder({ pack: 1 })} />
+        <AllocationRequests event={eventId} items={items} detail={text.grantOrder({ pack: 1 })} />
       )}
     </>
   );

@@ -130,7 +130,7 @@ function Lot({ item, entry }: { item: OfferItem; entry: Entry | undefined }) {
             {text.place({ place: ordinal(place) })} ·{" "}
             {won ? text.won(units(won)) : lost ? text.noBottle : text.notWon}
           </span>
-          {orderId && <a href={`/orders/${orderId}`}>{releaseTexts.wish.order}</a>}
+          {orderId && <a href={`/orders/${orderId}`}>{releaseTexts.request.order}</a>}
         </p>
       )}
       {lost && <p>{text.bottlesLost(units(lost))}</p>}

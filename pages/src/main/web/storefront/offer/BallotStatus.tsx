@@ -9,7 +9,7 @@ import { bottlesOf, hasEnded } from "../../common/orderFacts";
 import { OrderStatus } from "../order/OrderStatus";
 import { UnderWay } from "../order/UnderWay";
 import { useOrder, useTimeline } from "../order/useOrder";
-import { CalledOff } from "../release/parts";
+import { Cancelled } from "../release/parts";
 import { StatusPanel } from "../StatusPanel";
 import type { OfferProps } from "./OfferProps";
 
@@ -26,7 +26,7 @@ export function BallotStatus({ event, ballot, entry, RemindMe, children }: Props
   const stage = ballot.stage === "ENTERING" && !hasTime ? "REVIEW" : ballot.stage;
   const isIn = !!entry && !entry.excluded;
   const until = dayAndTime(ballot.entriesUntil);
-  if (event.calledOff) return <CalledOff words={event.calledOff} />;
+  if (event.calledOff) return <Cancelled words={event.calledOff} />;
   if (entry?.outcome === "ADMITTED") return <Won key={entry.orderId} orderId={entry.orderId} />;
   if (event.status === "CLOSED" && stage !== "DRAWN")
     return <StatusPanel title={text.undrawn} settled />;

@@ -40,7 +40,7 @@ export function OfferedWines<Item extends Offered>({ items, choice, children }: 
               </p>
               {calledOff ? (
                 <p class="notice">
-                  {text.calledOff} {calledOff}
+                  {text.cancelled} {calledOff}
                 </p>
               ) : (
                 children(item)

@@ -14,7 +14,7 @@ import { StatusPanel } from "../StatusPanel";
 import { type Quantities, quantitiesOf } from "./choice";
 import { OfferedWines } from "./OfferedWines";
 import type { OfferItem } from "./OfferProps";
-import { Wishes } from "./Wishes";
+import { AllocationRequests } from "./AllocationRequests";
 
 type Props = {
   event: SaleEvent;
@@ -58,7 +58,7 @@ export function Admitted(props: Props & { entry: { outcome: "ADMITTED" } }) {
         title={messages.release.admitted({ place: entry.number, count: bottlesOf(order), pack: 1 })}
       />
       <Places {...props} got={got} canEnter={!isUnpaid(order)} />
-      <Wishes event={event.id} items={items} />
+      <AllocationRequests event={event.id} items={items} />
       <PlaceReceipt receipt={entry.receipt} />
     </>
   );
@@ -72,7 +72,7 @@ const unitsHeld = ({ items = [] }: Entry, order: Order) =>
   ]);
 
 /** The status of a customer who got no bottle, and waits for at least one wine. */
-export const InQueues = (props: Props) => (
+export const OnWaitlists = (props: Props) => (
   <>
     <StatusPanel title={messages.queue.title}>
       <p>{messages.release.inLineDetail}</p>
@@ -106,7 +106,7 @@ function Places({
                   <span class="badge success">
                     {text.got({ units: messages.units({ count, pack: wine.packSize }) })}
                   </span>
-                  <a href={`/orders/${orderId}`}>{releaseTexts.wish.order}</a>
+                  <a href={`/orders/${orderId}`}>{releaseTexts.request.order}</a>
                 </p>
               )}
               {position && isOpen && (

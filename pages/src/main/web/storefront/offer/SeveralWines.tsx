@@ -12,7 +12,7 @@ import { isLoggedIn } from "../../common/session";
 import { UnderWay } from "../order/UnderWay";
 import { mayHavePlace } from "../places";
 import { InLottery, LotReceipt } from "../release/InLottery";
-import { CalledOff, Checklist, LotteryRules } from "../release/parts";
+import { Cancelled, Checklist, LotteryRules } from "../release/parts";
 import { WaitingRoom } from "../release/queues";
 import { ReceiptCheck } from "../release/ReceiptCheck";
 import { useEntry } from "../release/useEntry";
@@ -21,7 +21,7 @@ import { useRemembered } from "../useRemembered";
 import { type Quantities, quantitiesOf, useChoice } from "./choice";
 import { ChoiceBar, IfFewer, OfferedWines } from "./OfferedWines";
 import type { OfferItem, OfferProps } from "./OfferProps";
-import { Admitted, InQueues } from "./Outcome";
+import { Admitted, OnWaitlists } from "./Outcome";
 
 /** A release of several wines. The customer chooses beforehand, and one click enters for all. */
 export function SeveralWines(props: OfferProps) {
@@ -69,7 +69,7 @@ export function SeveralWines(props: OfferProps) {
       {entry?.outcome === "ADMITTED" && !event.calledOff ? (
         <Admitted key={entry.orderId} {...outcome} entry={entry} />
       ) : entry?.outcome === "WAITING" && !isOver ? (
-        <InQueues {...outcome} entry={entry} />
+        <OnWaitlists {...outcome} entry={entry} />
       ) : (
         <>
           <Status {...all} />
@@ -108,7 +108,7 @@ type Props = OfferProps & {
 function Status({ event, opening, own: { entry, reload }, RemindMe }: Props) {
   const words = messages.release;
   const at = time(opening.at);
-  if (event.calledOff) return <CalledOff words={event.calledOff} />;
+  if (event.calledOff) return <Cancelled words={event.calledOff} />;
   if (event.status === "CLOSED") return <StatusPanel title={words.closed} settled />;
   if (entry?.outcome === "QUEUED")
     return <WaitingRoom event={event} entry={entry} reload={reload} />;

@@ -18,7 +18,7 @@ import { RemindMe } from "./RemindMe";
 import { openingOf } from "../../common/openingOf";
 import { useEntry } from "./useEntry";
 import { useWanted } from "./useWanted";
-import { CalledOff, Checklist, LotteryRules, PlaceReceipt, Unpaid } from "./parts";
+import { Cancelled, Checklist, LotteryRules, PlaceReceipt, Unpaid } from "./parts";
 import { laterPart } from "../laterPart";
 import { isDrawn, lotterySeconds } from "../../common/lottery";
 import { hasEnded, unitsOf } from "../../common/orderFacts";
@@ -30,9 +30,9 @@ const Choice = laterPart((later) => later.Choice);
 const EnterAgain = laterPart((later) => later.EnterAgain);
 const InLottery = laterPart((later) => later.InLottery);
 const LotReceipt = laterPart((later) => later.LotReceipt);
-const InQueue = laterPart((later) => later.InQueue);
+const Waiting = laterPart((later) => later.Waiting);
 const WaitingRoom = laterPart((later) => later.WaitingRoom);
-const Wish = laterPart((later) => later.Wish);
+const RequestMore = laterPart((later) => later.RequestMore);
 
 type Props = { event: SaleEvent; wine: Wine; reload: () => Promise<void> };
 
@@ -81,7 +81,7 @@ function Status({
       : own.problem;
   const isJustSoldOut = problem?.code === "SOLD_OUT" && refusedAt === event;
   if (event.calledOff) {
-    return <CalledOff words={event.calledOff} />;
+    return <Cancelled words={event.calledOff} />;
   }
   if (entry?.outcome === "ADMITTED") {
     const startAgain = (bought: number) => {
@@ -91,7 +91,7 @@ function Status({
     return (
       <>
         <Admitted event={event} startAgain={startAgain} entry={entry} pack={wine.packSize} />
-        <Wish pack={wine.packSize} event={event.id} isNew={isNew} />
+        <RequestMore pack={wine.packSize} event={event.id} isNew={isNew} />
       </>
     );
   }
@@ -101,7 +101,7 @@ function Status({
   if (entry?.outcome === "QUEUED")
     return <WaitingRoom pack={wine.packSize} event={event} entry={entry} reload={reload} />;
   if (entry?.outcome === "WAITING") {
-    return <InQueue pack={wine.packSize} event={event} position={entry.position} reload={reload} />;
+    return <Waiting pack={wine.packSize} event={event} position={entry.position} reload={reload} />;
   }
   const isEarly = (event.status === "SCHEDULED" || opensAt !== event.startsAt) && secondsLeft > 0;
   if (isEarly && secondsLeft > lotterySeconds(event) && entry?.outcome !== "IN_LOTTERY") {

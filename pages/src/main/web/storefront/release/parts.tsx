@@ -11,11 +11,11 @@ import { StatusPanel } from "../StatusPanel";
 
 const text = messages.release;
 
-export const CalledOff = ({ words }: { words: string }) => (
-  <StatusPanel title={text.calledOff} settled>
+export const Cancelled = ({ words }: { words: string }) => (
+  <StatusPanel title={text.cancelled} settled>
     <p class="notice">{words}</p>
     <p>
-      {text.calledOffDetail} <a href="/orders">{text.yourOrders}</a>
+      {text.refundNote} <a href="/orders">{text.yourOrders}</a>
     </p>
   </StatusPanel>
 );

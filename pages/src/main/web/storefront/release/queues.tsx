@@ -39,14 +39,14 @@ export function WaitingRoom(props: {
   );
 }
 
-type InQueueProps = {
+type WaitlistProps = {
   pack: number;
   event: SaleEvent;
   position: number;
   reload: () => Promise<unknown>;
 };
 
-export function InQueue({ event, position, reload, pack }: InQueueProps) {
+export function Waiting({ event, position, reload, pack }: WaitlistProps) {
   const text = messages.release;
   return (
     <StatusPanel title={text.inLine({ count: event.quantity, pack })}>

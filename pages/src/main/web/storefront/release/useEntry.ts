@@ -89,9 +89,9 @@ export function useEntry(
   }, [entry]);
 
   // A release of several wines pushes no positions, because a push does not name its wine.
-  const hasQueues = itemsOf(event).length > 1;
+  const hasWaitlists = itemsOf(event).length > 1;
   useEffect(() => {
-    if (lastPosition(entry) <= (hasQueues ? 0 : POSITIONS_SENT)) return;
+    if (lastPosition(entry) <= (hasWaitlists ? 0 : POSITIONS_SENT)) return;
     const pace = POSITION_PACE * (1 + Math.random());
     const timer = setInterval(() => document.hidden || void run(find), pace);
     return () => clearInterval(timer);

@@ -33,7 +33,7 @@ export function SoldOutBox({ wine }: { wine: Wine }) {
   const mine = waiting.data?.content.find(({ lines }) =>
     lines.some(({ productId }) => productId === wine.id),
   );
-  if (mine) return <InQueue order={mine} />;
+  if (mine) return <Backordered order={mine} />;
 
   const reserve = () => {
     const confirmed = age.confirm();
@@ -139,7 +139,7 @@ export function SoldOutBox({ wine }: { wine: Wine }) {
   );
 }
 
-function InQueue({ order }: { order: Order }) {
+function Backordered({ order }: { order: Order }) {
   const text = messages.queue;
   const position = order.position ?? 1;
   return (

@@ -87,7 +87,7 @@ public class Mall {
         return api().as(customer).get(claims(campaign) + "/me");
     }
 
-    public Api.Answer leaveQueue(CampaignId campaign, CustomerId customer) {
+    public Api.Answer leaveWaitlist(CampaignId campaign, CustomerId customer) {
         return api().as(customer).delete(claims(campaign) + "/me");
     }
 

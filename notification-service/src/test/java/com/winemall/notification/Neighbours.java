@@ -3,7 +3,7 @@ package com.winemall.notification;
 import com.winemall.contracts.Topics;
 import com.winemall.contracts.coupon.CouponEvent;
 import com.winemall.contracts.order.OrderEvent;
-import com.winemall.contracts.order.QueueEvent;
+import com.winemall.contracts.order.SaleNotice;
 import com.winemall.contracts.outcome.OrderOutcome;
 import com.winemall.contracts.product.ProductEvent;
 import com.winemall.contracts.user.LinkRequest;
@@ -29,7 +29,7 @@ public class Neighbours {
     public static final TestTopic<LinkRequest> LINKS = TestTopic.open(Topics.USER_LINKS);
     public static final TestTopic<OrderOutcome> OUTCOMES = TestTopic.open(Topics.ORDER_OUTCOMES);
     public static final TestTopic<OrderEvent> ORDERS = TestTopic.open(Topics.ORDER_EVENTS);
-    public static final TestTopic<QueueEvent> QUEUES = TestTopic.open(Topics.ORDER_QUEUES);
+    public static final TestTopic<SaleNotice> QUEUES = TestTopic.open(Topics.ORDER_QUEUES);
     public static final TestTopic<CouponEvent> COUPONS = TestTopic.open(Topics.COUPON_EVENTS);
     public static final TestTopic<ProductEvent> PRODUCTS = TestTopic.open(Topics.PRODUCT_EVENTS);
 

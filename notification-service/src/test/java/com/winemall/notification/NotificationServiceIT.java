@@ -30,8 +30,8 @@ import com.winemall.contracts.Shortage;
 import com.winemall.contracts.Topic;
 import com.winemall.contracts.Topics;
 import com.winemall.contracts.coupon.CouponEvent.CouponAssigned;
-import com.winemall.contracts.coupon.CouponEvent.CouponQueueLeft;
-import com.winemall.contracts.coupon.CouponEvent.CouponQueued;
+import com.winemall.contracts.coupon.CouponEvent.CouponWaitlistLeft;
+import com.winemall.contracts.coupon.CouponEvent.CouponWaitlisted;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.AddressChanged;
 import com.winemall.contracts.order.OrderEvent.OrderCancelRequested;
@@ -41,10 +41,10 @@ import com.winemall.contracts.order.OrderEvent.OrderShipped;
 import com.winemall.contracts.order.OrderEvent.PaymentMethodChosen;
 import com.winemall.contracts.order.Parcel;
 import com.winemall.contracts.order.Purchase;
-import com.winemall.contracts.order.QueueEvent;
-import com.winemall.contracts.order.QueueEvent.QueueClosed;
-import com.winemall.contracts.order.QueueEvent.QueueJoined;
-import com.winemall.contracts.order.QueueEvent.SaleCalledOff;
+import com.winemall.contracts.order.SaleNotice;
+import com.winemall.contracts.order.SaleNotice.WaitlistClosed;
+import com.winemall.contracts.order.SaleNotice.WaitlistJoined;
+import com.winemall.contracts.order.SaleNotice.SaleCancelled;
 import com.winemall.contracts.outcome.OrderOutcome.OrderAwaitingStock;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
@@ -689,7 +689,7 @@ class NotificationServiceIT {
         var campaign = new CampaignId(UuidCreator.getTimeOrderedEpoch());
         USERS.send(registered("Jane", locale));
 
-        COUPONS.send(new CouponQueued(campaign, customer, 8, 3, null, TestClock.now()));
+        COUPONS.send(new CouponWaitlisted(campaign, customer, 8, 3, null, TestClock.now()));
         COUPONS.send(assigned(campaign, 9, "01AB-34CD-56EF-78GH", true));
         COUPONS.send(assigned(campaign, 9, "01AB-34CD-56EF-78GH", true));
         COUPONS.send(assigned(campaign, 11, "11AB-34CD-56EF-78GH", false));
@@ -914,13 +914,13 @@ class NotificationServiceIT {
         USERS.send(registered("Jane", "en"));
 
         QUEUES.send(
-                new QueueEvent.AllocationEnding(
+                new SaleNotice.AllocationEnding(
                         event,
                         customer,
                         1,
                         "Past",
                         List.of(
-                                new QueueEvent.OfferedShare(
+                                new SaleNotice.OfferedShare(
                                         new ProductId(new UUID(0, 1)),
                                         null,
                                         3,
@@ -931,13 +931,13 @@ class NotificationServiceIT {
                         now.minusSeconds(1),
                         now.minusSeconds(9)));
         QUEUES.send(
-                new QueueEvent.AllocationOffered(
+                new SaleNotice.AllocationOffered(
                         event,
                         customer,
                         2,
                         "Spring",
                         List.of(
-                                new QueueEvent.OfferedShare(
+                                new SaleNotice.OfferedShare(
                                         new ProductId(new UUID(0, 1)),
                                         null,
                                         3,
@@ -949,13 +949,13 @@ class NotificationServiceIT {
                         now,
                         null));
         QUEUES.send(
-                new QueueEvent.AllocationOffered(
+                new SaleNotice.AllocationOffered(
                         event,
                         customer,
                         2,
                         "Spring",
                         List.of(
-                                new QueueEvent.OfferedShare(
+                                new SaleNotice.OfferedShare(
                                         new ProductId(new UUID(0, 1)),
                                         null,
                                         3,
@@ -967,13 +967,13 @@ class NotificationServiceIT {
                         now,
                         null));
         QUEUES.send(
-                new QueueEvent.AllocationOffered(
+                new SaleNotice.AllocationOffered(
                         event,
                         customer,
                         3,
                         "Spring",
                         List.of(
-                                new QueueEvent.OfferedShare(
+                                new SaleNotice.OfferedShare(
                                         new ProductId(new UUID(0, 1)),
                                         null,
                                         0,
@@ -985,13 +985,13 @@ class NotificationServiceIT {
                         now,
                         null));
         QUEUES.send(
-                new QueueEvent.AllocationEnding(
+                new SaleNotice.AllocationEnding(
                         event,
                         customer,
                         4,
                         "Spring",
                         List.of(
-                                new QueueEvent.OfferedShare(
+                                new SaleNotice.OfferedShare(
                                         new ProductId(new UUID(0, 1)),
                                         null,
                                         1,
@@ -1001,8 +1001,8 @@ class NotificationServiceIT {
                         null,
                         end,
                         now));
-        QUEUES.send(new QueueEvent.AllocationWithdrawn(event, customer, 5, "Spring", now, null));
-        QUEUES.send(new QueueEvent.WishNotGranted(event, customer, 5, "Spring", now, null));
+        QUEUES.send(new SaleNotice.AllocationWithdrawn(event, customer, 5, "Spring", now, null));
+        QUEUES.send(new SaleNotice.RequestNotGranted(event, customer, 5, "Spring", now, null));
 
         sending.await().until(() -> SES.mailsTo(address).size() >= 5);
         assertThat(SES.mailsTo(address).stream().map(SesServer.Request::subject))
@@ -1023,15 +1023,15 @@ class NotificationServiceIT {
     @Test
     void a_place_in_a_queue_is_not_announced_after_its_end() {
         var event = new SaleId(UuidCreator.getTimeOrderedEpoch());
-        var calledOff = new SaleId(UuidCreator.getTimeOrderedEpoch());
+        var cancelledSale = new SaleId(UuidCreator.getTimeOrderedEpoch());
         USERS.send(registered("Jane", "en"));
-        QUEUES.send(new QueueClosed(event, customer, 7, "Noon", DUE, null));
-        QUEUES.send(new SaleCalledOff(calledOff, customer, 0, "Night", "Corked.", DUE, null));
+        QUEUES.send(new WaitlistClosed(event, customer, 7, "Noon", DUE, null));
+        QUEUES.send(new SaleCancelled(cancelledSale, customer, 0, "Night", "Corked.", DUE, null));
         sending.await().until(() -> SES.mailsTo(address).size() == 2);
 
-        QUEUES.send(new QueueJoined(event, customer, 7, "Noon", 5, DUE, null));
-        QUEUES.send(new QueueJoined(calledOff, customer, 3, "Night", 5, DUE, null));
-        QUEUES.send(new QueueJoined(event, customer, 8, "Evening", 5, DUE, null));
+        QUEUES.send(new WaitlistJoined(event, customer, 7, "Noon", 5, DUE, null));
+        QUEUES.send(new WaitlistJoined(cancelledSale, customer, 3, "Night", 5, DUE, null));
+        QUEUES.send(new WaitlistJoined(event, customer, 8, "Evening", 5, DUE, null));
 
         sending.await()
                 .until(() ->
@@ -1055,17 +1055,17 @@ class NotificationServiceIT {
         OUTCOMES.send(
                 new OrderAwaitingStock(
                         order, 2, customer, newProduct(), LocalizedText.of("Barolo"), 2, DUE));
-        QUEUES.send(new QueueJoined(event, customer, 7, "Noon", 5, now, null));
-        QUEUES.send(new QueueJoined(event, customer, 7, "Noon", 5, now, null));
-        COUPONS.send(new CouponQueued(campaign, customer, 8, 9, "Spring", now));
-        COUPONS.send(new CouponQueued(campaign, customer, 9, 8, null, now));
-        COUPONS.send(new CouponQueueLeft(campaign, customer, 10, "Spring", false, now));
+        QUEUES.send(new WaitlistJoined(event, customer, 7, "Noon", 5, now, null));
+        QUEUES.send(new WaitlistJoined(event, customer, 7, "Noon", 5, now, null));
+        COUPONS.send(new CouponWaitlisted(campaign, customer, 8, 9, "Spring", now));
+        COUPONS.send(new CouponWaitlisted(campaign, customer, 9, 8, null, now));
+        COUPONS.send(new CouponWaitlistLeft(campaign, customer, 10, "Spring", false, now));
         sending.await().until(() -> SES.mailsTo(address).size() >= 3);
-        QUEUES.send(new QueueClosed(event, customer, 7, "Noon", now, null));
-        COUPONS.send(new CouponQueueLeft(campaign, customer, 11, "Spring", true, now));
+        QUEUES.send(new WaitlistClosed(event, customer, 7, "Noon", now, null));
+        COUPONS.send(new CouponWaitlistLeft(campaign, customer, 11, "Spring", true, now));
         sending.await().until(() -> SES.mailsTo(address).size() >= 5);
-        QUEUES.send(new SaleCalledOff(event, customer, 0, "Noon", "Corked.", now, null));
-        QUEUES.send(new SaleCalledOff(event, customer, 0, "Noon", "Corked.", now, null));
+        QUEUES.send(new SaleCancelled(event, customer, 0, "Noon", "Corked.", now, null));
+        QUEUES.send(new SaleCancelled(event, customer, 0, "Noon", "Corked.", now, null));
 
         sending.await().until(() -> SES.mailsTo(address).size() >= 6);
         assertThat(SES.mailsTo(address).stream().map(SesServer.Request::subject))
@@ -1394,12 +1394,12 @@ class NotificationServiceIT {
                             Topics.ORDER_OUTCOMES.name(),
                             new OrderStockCommitted(order, 5, customer),
                             Topics.ORDER_QUEUES.name(),
-                            new QueueClosed(
+                            new WaitlistClosed(
                                     new SaleId(customer.value()), customer, 1, "Noon", DUE, null),
                             Topics.PRODUCT_EVENTS.name(),
                             new StockDepleted(newProduct(), 1, "Barolo", DUE),
                             Topics.COUPON_EVENTS.name(),
-                            new CouponQueued(
+                            new CouponWaitlisted(
                                     new CampaignId(customer.value()), customer, 2, 1, null, DUE)));
         }
     }

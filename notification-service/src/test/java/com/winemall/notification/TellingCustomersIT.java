@@ -527,11 +527,11 @@ class TellingCustomersIT {
         store(now.plus(time), null);
     }
 
-    private void store(Instant opening, @Nullable String calledOff) {
-        store(opening, calledOff, false);
+    private void store(Instant opening, @Nullable String cancellation) {
+        store(opening, cancellation, false);
     }
 
-    private void store(Instant opening, @Nullable String calledOff, boolean soldOut) {
+    private void store(Instant opening, @Nullable String cancellation, boolean soldOut) {
         SERVICES.sales.put(
                 release,
                 new SaleLookup(
@@ -545,9 +545,9 @@ class TellingCustomersIT {
                         Duration.ofSeconds(1),
                         null,
                         false,
-                        calledOff != null,
+                        cancellation != null,
                         soldOut,
-                        calledOff));
+                        cancellation));
     }
 
     private CustomerId customer() {

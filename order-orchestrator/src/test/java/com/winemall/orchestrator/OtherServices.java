@@ -112,7 +112,7 @@ public final class OtherServices implements AutoCloseable {
     }
 
     public OrderPlaced anOrderThatWaits() {
-        return orderOf(someone(), null, WhenOutOfStock.RESERVE);
+        return orderOf(someone(), null, WhenOutOfStock.BACKORDER);
     }
 
     public OrderPlaced orderOf(

@@ -11,7 +11,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.Topics;
-import com.winemall.contracts.coupon.CouponEvent.CouponQueued;
+import com.winemall.contracts.coupon.CouponEvent.CouponWaitlisted;
 import com.winemall.contracts.order.EntryDecided;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
 import com.winemall.contracts.product.ProductEvent.PackSizeChanged;
@@ -65,7 +65,7 @@ class BadRecordsIT {
                         new EntryDecided(
                                 event, customer.id(), "SOLD_OUT", null, null, TestClock.now()),
                         Topics.COUPON_EVENTS.name(),
-                        new CouponQueued(
+                        new CouponWaitlisted(
                                 new CampaignId(UUID.randomUUID()),
                                 customer.id(),
                                 1,

@@ -195,32 +195,32 @@ class OrderingIT {
         var other = new ProductId(UUID.randomUUID());
 
         for (int bottles : List.of(999, 13)) {
-            var refused = place(reservation(ALMAVIVA, bottles));
+            var refused = place(backorder(ALMAVIVA, bottles));
             refused.assertProblem(409, "RESERVATION_LIMIT_REACHED");
             assertThat(refused.number("max")).isEqualTo(12);
         }
-        var first = place(reservation(ALMAVIVA, 8)).expect(202);
-        place(reservation(ALMAVIVA, 5)).expect(409);
-        place(reservation(other, 12)).expect(202);
-        place(reservation(ALMAVIVA, 4)).expect(202);
+        var first = place(backorder(ALMAVIVA, 8)).expect(202);
+        place(backorder(ALMAVIVA, 5)).expect(409);
+        place(backorder(other, 12)).expect(202);
+        place(backorder(ALMAVIVA, 4)).expect(202);
 
         saga.cancel(first.orderId(), CancelReason.WAIT_EXPIRED);
-        await().untilAsserted(() -> place(reservation(ALMAVIVA, 8)).expect(202));
+        await().untilAsserted(() -> place(backorder(ALMAVIVA, 8)).expect(202));
         assertThat(storedOrders()).isEqualTo(4);
     }
 
     @Test
     void a_repeated_reservation_gets_its_answer_although_the_limit_is_reached() {
         var key = UUID.randomUUID().toString();
-        var first = place(reservation(ALMAVIVA, 12), key);
+        var first = place(backorder(ALMAVIVA, 12), key);
 
-        assertThat(place(reservation(ALMAVIVA, 12), key).body()).isEqualTo(first.body());
-        place(reservation(ALMAVIVA, 12), UUID.randomUUID().toString()).expect(409);
+        assertThat(place(backorder(ALMAVIVA, 12), key).body()).isEqualTo(first.body());
+        place(backorder(ALMAVIVA, 12), UUID.randomUUID().toString()).expect(409);
     }
 
     @Test
     void reservations_sent_at_the_same_moment_stay_within_the_limit() {
-        atOnce(20, _ -> place(reservation(ALMAVIVA, 5)));
+        atOnce(20, _ -> place(backorder(ALMAVIVA, 5)));
 
         assertThat(storedOrders()).isEqualTo(2);
     }
@@ -231,7 +231,7 @@ class OrderingIT {
     void a_queued_order_shows_its_position() {
         var order = shop.placed();
 
-        saga.queue(order, 3);
+        saga.backorder(order, 3);
 
         customer.awaitStatus(order, "RESERVED");
         assertThat(shop.get(order).number("position")).isEqualTo(3);
@@ -333,7 +333,7 @@ class OrderingIT {
         return placed.customerId().equals(customer.id());
     }
 
-    private static String reservation(ProductId product, int quantity) {
+    private static String backorder(ProductId product, int quantity) {
         return "{\"lines\":[{\"productId\":\"%s\",\"quantity\":%d}],\"whenOutOfStock\":\"RESERVE\"}"
                 .formatted(product, quantity);
     }

@@ -67,7 +67,7 @@ public final class Saga implements AutoCloseable {
         OUTCOMES.send(outcome);
     }
 
-    public void queue(OrderId order, int position) {
+    public void backorder(OrderId order, int position) {
         var until = TestClock.now().plusSeconds(60);
         send(
                 new OrderAwaitingStock(

@@ -121,7 +121,7 @@ class AddedColumnsIT {
                 order,
                 new CustomerId(UUID.randomUUID()),
                 lines,
-                WhenOutOfStock.RESERVE,
+                WhenOutOfStock.BACKORDER,
                 null,
                 hold,
                 hold,

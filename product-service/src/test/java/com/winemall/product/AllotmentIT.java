@@ -6,7 +6,7 @@ import static com.winemall.product.stock.Asked.commit;
 import static com.winemall.product.stock.Asked.earmark;
 import static com.winemall.product.stock.Asked.release;
 import static com.winemall.product.stock.Asked.reserve;
-import static com.winemall.product.stock.Asked.reserveOrQueue;
+import static com.winemall.product.stock.Asked.reserveOrBackorder;
 import static com.winemall.product.stock.Asked.returnAllotment;
 import static com.winemall.product.stock.Asked.takeBack;
 import static java.util.stream.Collectors.toSet;
@@ -132,7 +132,7 @@ class AllotmentIT {
     void a_planned_event_gets_what_is_received_for_it_ahead_of_the_queue() {
         var wine = wines.add(3);
         commands.send(
-                reserveOrQueue(anOrder(), null, TestClock.now().plusSeconds(600), units(wine, 4)));
+                reserveOrBackorder(anOrder(), null, TestClock.now().plusSeconds(600), units(wine, 4)));
         replies.await(reply -> reply instanceof StockAwaited it && it.productId().equals(wine));
         var planned = earmark(event, wine, 8, 1);
 
@@ -178,17 +178,17 @@ class AllotmentIT {
     @Test
     void the_rest_of_an_event_goes_to_the_other_sale_once_and_not_to_the_queue() {
         var wine = wines.add(10);
-        var transferTo = new SaleId(UUID.randomUUID());
-        handler.handle(List.of(allot(event, wine, 6, PRICE, 1), earmark(transferTo, wine, 4, 1)));
+        var targetRelease = new SaleId(UUID.randomUUID());
+        handler.handle(List.of(allot(event, wine, 6, PRICE, 1), earmark(targetRelease, wine, 4, 1)));
         handler.handle(
                 List.of(
-                        reserveOrQueue(
+                        reserveOrBackorder(
                                 anOrder(),
                                 null,
                                 TestClock.now().plusSeconds(600),
                                 units(wine, 1))));
         var command =
-                new ReturnAllotment(returnAllotment(event).commandId(), event, transferTo, null);
+                new ReturnAllotment(returnAllotment(event).commandId(), event, targetRelease, null);
 
         var first = handler.handle(List.of(command)).getFirst().message();
         var repeated = handler.handle(List.of(command)).getFirst().message();
@@ -202,14 +202,14 @@ class AllotmentIT {
     @Test
     void the_rest_goes_on_sale_if_the_other_sale_has_ended() {
         var wine = wines.add(10);
-        var transferTo = new SaleId(UUID.randomUUID());
-        handler.handle(List.of(allot(event, wine, 6, PRICE, 1), earmark(transferTo, wine, 4, 1)));
+        var targetRelease = new SaleId(UUID.randomUUID());
+        handler.handle(List.of(allot(event, wine, 6, PRICE, 1), earmark(targetRelease, wine, 4, 1)));
 
         handler.handle(
                 List.of(
-                        returnAllotment(transferTo),
+                        returnAllotment(targetRelease),
                         new ReturnAllotment(
-                                returnAllotment(event).commandId(), event, transferTo, null)));
+                                returnAllotment(event).commandId(), event, targetRelease, null)));
 
         assertThat(stock(wine)).isEqualTo(new Stock(10, 0, 0, 10));
     }
@@ -351,7 +351,7 @@ class AllotmentIT {
         answers.await(StockAllotted.class::isInstance);
         var waiting = anOrder();
         commands.send(
-                reserveOrQueue(
+                reserveOrBackorder(
                         waiting, null, TestClock.now().plus(Duration.ofDays(1)), units(wine, 2)));
         replies.await(reply -> reply instanceof StockAwaited it && it.orderId().equals(waiting));
 

@@ -52,7 +52,7 @@ class BadRecordsIT {
     @Test
     void an_invalid_record_becomes_a_dead_letter_and_the_next_one_is_handled() {
         var request =
-                new FactoryOrders(jdbc)
+                new SupplierOrders(jdbc)
                         .ordered(new ReplenishmentId(UUID.randomUUID()), wines.add(1));
 
         records.assertDeadLettersOnEveryTopic(

@@ -20,9 +20,9 @@ import com.winemall.product.stock.Asked;
 import com.winemall.product.stock.ReceiveStockHandler;
 import com.winemall.product.stock.SellAtCounterHandler;
 import com.winemall.product.stock.StockCommandHandler;
-import com.winemall.product.stock.Taking;
-import com.winemall.product.stock.Taking.FromOrder;
-import com.winemall.product.stock.Taking.FromSale;
+import com.winemall.product.stock.CounterSaleSources;
+import com.winemall.product.stock.CounterSaleSources.FromOrder;
+import com.winemall.product.stock.CounterSaleSources.FromSale;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import com.winemall.test.TestTopic;
@@ -115,7 +115,7 @@ class CounterSaleIT {
                         Asked.reserve(paid, null, one),
                         Asked.commit(paid, one)));
         var expected =
-                new Taking(
+                new CounterSaleSources(
                         1,
                         List.of(new FromSale(sale, 1, false), new FromSale(sale, 1, true)),
                         List.of(new FromOrder(unpaid, 1)),
@@ -124,7 +124,7 @@ class CounterSaleIT {
 
         assertThat(counter.preview(wine, 6)).contains(expected);
         assertThat(counter.handle(wine, 6, "receipt 1")).contains(expected);
-        assertThat(counter.handle(wine, 6, "receipt 1")).contains(Taking.NOTHING);
+        assertThat(counter.handle(wine, 6, "receipt 1")).contains(CounterSaleSources.NOTHING);
 
         replies.await(it -> it instanceof StockTaken && it.orderId().equals(unpaid));
         notices.await(it ->

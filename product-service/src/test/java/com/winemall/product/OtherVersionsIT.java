@@ -20,11 +20,11 @@ import org.springframework.test.web.servlet.client.RestTestClient;
 @ProductServiceTest
 class OtherVersionsIT {
 
-    private final FactoryOrders factoryOrders;
+    private final SupplierOrders supplierOrders;
     private final Wines wines;
 
     OtherVersionsIT(JdbcClient jdbc, @LocalServerPort int port) {
-        this.factoryOrders = new FactoryOrders(jdbc);
+        this.supplierOrders = new SupplierOrders(jdbc);
         this.wines =
                 new Wines(
                         RestTestClient.bindToServer().baseUrl("http://127.0.0.1:" + port).build(),
@@ -51,7 +51,7 @@ class OtherVersionsIT {
                         Topics.PRODUCT_REPLENISHMENTS,
                         "product-service.factory",
                         (_, request) ->
-                                factoryOrders.ordered(new ReplenishmentId(request), wines.add(1)));
+                                supplierOrders.ordered(new ReplenishmentId(request), wines.add(1)));
 
         assertThat(refused).isEmpty();
     }

@@ -1,6 +1,6 @@
 package com.winemall.product;
 
-import com.winemall.product.till.Departures;
+import com.winemall.product.pointofsale.Departures;
 import com.winemall.starter.clients.api.DepartureLookupApi.Departure;
 import java.time.Instant;
 import java.util.List;

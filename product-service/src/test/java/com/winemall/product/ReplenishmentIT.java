@@ -62,8 +62,8 @@ class ReplenishmentIT {
     /// A wine stays sold out during all retries.
     private static final Duration HOLD = Duration.ofHours(1);
 
-    private final FactoryServer factory;
-    private final SparedFactory spared;
+    private final SupplierServer supplier;
+    private final SparedSupplier spared;
     private final JdbcClient jdbc;
     private final RestTestClient http;
     private final Wines wines;
@@ -75,11 +75,11 @@ class ReplenishmentIT {
     private final String admin = TestTokens.admin(new CustomerId(UUID.randomUUID()));
 
     ReplenishmentIT(
-            FactoryServer factory,
-            SparedFactory spared,
+            SupplierServer supplier,
+            SparedSupplier spared,
             JdbcClient jdbc,
             @LocalServerPort int port) {
-        this.factory = factory;
+        this.supplier = supplier;
         this.spared = spared;
         this.jdbc = jdbc;
         this.http = RestTestClient.bindToServer().baseUrl("http://127.0.0.1:" + port).build();
@@ -107,12 +107,12 @@ class ReplenishmentIT {
         replies.await(1000, reply -> orders.contains(reply.orderId()));
         awaitStatus(wine, "ORDERED");
         assertThat(requests(wine)).hasSize(1);
-        assertThat(factory.calls(wine)).hasSize(1);
+        assertThat(supplier.calls(wine)).hasSize(1);
         var request = requests(wine).getFirst();
         assertThat(request.quantity()).isEqualTo(60);
         assertThat(request.attempts()).isEqualTo(1);
         assertThat(request.lastError()).isNull();
-        var call = factory.calls(wine).getFirst();
+        var call = supplier.calls(wine).getFirst();
         assertThat(call.key()).isEqualTo(request.id().toString());
         assertThat(call.body().path("quantity").asInt()).isEqualTo(60);
     }
@@ -170,7 +170,7 @@ class ReplenishmentIT {
         }
         ordered(1);
 
-        assertThat(factory.calls(wine)).hasSize(1);
+        assertThat(supplier.calls(wine)).hasSize(1);
         assertThat(requests(wine)).singleElement().extracting(Seen::status).isEqualTo("ORDERED");
     }
 
@@ -195,7 +195,7 @@ class ReplenishmentIT {
     @Test
     void a_request_fails_after_its_last_retry_and_an_operator_opens_it_again() {
         var wine = wine(5, 12);
-        factory.answers(wine, 503);
+        supplier.answers(wine, 503);
         take(wine, 5);
         refuse(wine);
 
@@ -209,7 +209,7 @@ class ReplenishmentIT {
         var request = requests(wine).getFirst();
         assertThat(request.attempts()).isEqualTo(6);
         assertThat(request.lastError()).isEqualTo("HTTP 503");
-        assertThat(factory.calls(wine)).hasSize(6);
+        assertThat(supplier.calls(wine)).hasSize(6);
         var failed = (ReplenishmentFailed) events.await(event -> isFailureOf(wine, event));
         assertThat(failed.attempts()).isEqualTo(6);
         assertThat(failed.lastError()).isEqualTo("HTTP 503");
@@ -223,7 +223,7 @@ class ReplenishmentIT {
         assertThat(requests(wine)).hasSize(1);
         assertThat(events.messages()).filteredOn(event -> isFailureOf(wine, event)).hasSize(1);
 
-        factory.answers(wine, 201);
+        supplier.answers(wine, 201);
         var letter = deadLetter(request);
         assertThat(letter.get("consumer").asString()).isEqualTo("factory");
         assertThat(letter.get("error").asString()).isEqualTo("HTTP 503");
@@ -249,14 +249,14 @@ class ReplenishmentIT {
 
         awaitStatus(wine, "ORDERED");
         assertThat(requests(wine).getFirst().attempts()).isOne();
-        assertThat(factory.calls(wine)).hasSize(1);
+        assertThat(supplier.calls(wine)).hasSize(1);
     }
 
     @Test
     void a_refused_order_to_the_factory_fails_at_once() {
         var wine = failed();
 
-        assertThat(factory.calls(wine)).hasSize(1);
+        assertThat(supplier.calls(wine)).hasSize(1);
         assertThat(requests(wine).getFirst().lastError()).isEqualTo("HTTP 422");
     }
 
@@ -282,9 +282,9 @@ class ReplenishmentIT {
     @Test
     void orders_are_answered_while_the_factory_is_slow() {
         var slow = wine(0, 12);
-        var hold = factory.holds(slow);
+        var hold = supplier.holds(slow);
         refuse(slow);
-        await().until(() -> !factory.calls(slow).isEmpty());
+        await().until(() -> !supplier.calls(slow).isEmpty());
 
         var wine = wines.add(100);
         for (int i = 0; i < 50; i++) {
@@ -304,7 +304,7 @@ class ReplenishmentIT {
         var first = anOrder();
         var second = anOrder();
         for (var order : List.of(first, second)) {
-            commands.send(reserveOrQueue(order, wine, 2));
+            commands.send(reserveOrBackorder(order, wine, 2));
             replies.await(reply -> reply instanceof StockAwaited it && it.orderId().equals(order));
         }
         awaitStatus(wine, "ORDERED");
@@ -347,7 +347,7 @@ class ReplenishmentIT {
                 assertThat(requests(wine))
                         .extracting(Seen::status)
                         .containsExactly("ORDERED", "FULFILLED"));
-        assertThat(factory.calls(wine)).hasSize(2);
+        assertThat(supplier.calls(wine)).hasSize(2);
     }
 
     @Test
@@ -515,7 +515,7 @@ class ReplenishmentIT {
     /// A wine without stock whose request has failed.
     private ProductId failed() {
         var wine = wine(0, 12);
-        factory.answers(wine, 422);
+        supplier.answers(wine, 422);
         refuse(wine);
         awaitStatus(wine, "FAILED");
         return wine;
@@ -645,9 +645,9 @@ class ReplenishmentIT {
         return Asked.reserve(order, null, HOLD, new OrderLine(wine, units));
     }
 
-    private static ReserveStock reserveOrQueue(OrderId order, ProductId wine, int units) {
+    private static ReserveStock reserveOrBackorder(OrderId order, ProductId wine, int units) {
         var until = TestClock.now().plus(Duration.ofDays(1));
-        return Asked.reserveOrQueue(order, null, until, new OrderLine(wine, units));
+        return Asked.reserveOrBackorder(order, null, until, new OrderLine(wine, units));
     }
 
     private static OrderId anOrder() {

@@ -213,7 +213,7 @@ class StockIT {
         var second = anOrder();
         var third = anOrder();
         for (var order : List.of(first, second, third)) {
-            commands.send(reserveOrQueue(order, units(wine, 2)));
+            commands.send(reserveOrBackorder(order, units(wine, 2)));
             replies.await(reply -> reply instanceof StockAwaited it && it.orderId().equals(order));
         }
         assertThat(stock(wine)).isEqualTo(new Stock(0, 0, 0, 3));
@@ -239,7 +239,7 @@ class StockIT {
         var wine = wines.add(10);
         var order = anOrder();
 
-        commands.send(reserveOrQueue(order, units(wine, 999)));
+        commands.send(reserveOrBackorder(order, units(wine, 999)));
 
         replies.await(reply -> reply instanceof StockAwaited it && it.orderId().equals(order));
         assertThat(stock(wine)).isEqualTo(new Stock(10, 0, 10, 1));
@@ -464,8 +464,8 @@ class StockIT {
         return Asked.reserve(order, null, hold, lines);
     }
 
-    private static ReserveStock reserveOrQueue(OrderId order, OrderLine line) {
-        return Asked.reserveOrQueue(order, null, TestClock.now().plus(Duration.ofDays(1)), line);
+    private static ReserveStock reserveOrBackorder(OrderId order, OrderLine line) {
+        return Asked.reserveOrBackorder(order, null, TestClock.now().plus(Duration.ofDays(1)), line);
     }
 
     private static boolean isOf(ProductId wine, ProductEvent event) {

@@ -229,7 +229,7 @@ class WineStatusIT {
                 .hasFieldOrPropertyWithValue("reason", CancelReason.PRODUCT_NOT_FOUND);
         assertThat(
                         answerTo(
-                                Asked.reserveOrQueue(
+                                Asked.reserveOrBackorder(
                                         anOrder(),
                                         null,
                                         TestClock.now().plusSeconds(60),

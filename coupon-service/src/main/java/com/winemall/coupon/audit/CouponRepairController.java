@@ -5,7 +5,7 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 import com.winemall.audit.order.CouponRepairApi;
 import com.winemall.audit.order.OrderTrace;
 import com.winemall.contracts.CustomerId;
-import com.winemall.coupon.code.Code;
+import com.winemall.coupon.code.NormalizedCode;
 import jakarta.annotation.security.RolesAllowed;
 import java.time.Clock;
 import java.util.List;
@@ -53,7 +53,7 @@ class CouponRepairController implements CouponRepairApi {
     }
 
     private boolean redeemLocked(UUID id, LostRedemption body, boolean preview) {
-        var code = Code.of(body.couponCode()).map(Code::symbols).orElse("");
+        var code = NormalizedCode.of(body.couponCode()).map(NormalizedCode::symbols).orElse("");
         // Commands lock the coupon, too, before they read its redemptions.
         boolean isAssigned =
                 jdbc.sql(

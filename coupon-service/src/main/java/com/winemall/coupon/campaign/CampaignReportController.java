@@ -1,7 +1,7 @@
 package com.winemall.coupon.campaign;
 
 import com.winemall.coupon.CouponApiProblem;
-import com.winemall.firstcome.admission.Statistics;
+import com.winemall.firstcome.admission.StatisticsRecorder;
 import com.winemall.firstcome.pool.PoolState;
 import com.winemall.firstcome.pool.PoolStatistics;
 import com.winemall.firstcome.pool.PoolView;
@@ -34,14 +34,14 @@ import org.springframework.web.bind.annotation.RestController;
 class CampaignReportController {
 
     private final Pools pools;
-    private final Statistics statistics;
+    private final StatisticsRecorder statistics;
     private final PoolAudits audits;
     private final AdmissionLog log;
     private final AdmissionReceipts receipts;
 
     CampaignReportController(
             Pools pools,
-            Statistics statistics,
+            StatisticsRecorder statistics,
             PoolAudits audits,
             AdmissionLog log,
             AdmissionReceipts receipts) {

@@ -107,7 +107,7 @@ class ClaimController {
     void leave(@PathVariable UUID campaignId, Caller caller) {
         switch (claims.leave(new CampaignId(campaignId), caller.id())) {
             case LEFT -> {}
-            case NOT_IN_QUEUE ->
+            case NOT_WAITING ->
                     throw new ProblemException(
                             CouponApiProblem.NOT_IN_QUEUE,
                             "If you got a coupon in the meantime, you can give it back");

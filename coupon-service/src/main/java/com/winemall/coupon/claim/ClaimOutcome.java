@@ -1,6 +1,6 @@
 package com.winemall.coupon.claim;
 
-import com.winemall.firstcome.pool.Attempt;
+import com.winemall.firstcome.pool.AdmissionAttempt;
 import java.time.Duration;
 
 /// The result of a claim.
@@ -15,7 +15,7 @@ public sealed interface ClaimOutcome {
     record NotOpen() implements ClaimOutcome {}
 
     /// The claim is not decided yet, and has to be repeated after this time.
-    record Again(Duration after, Attempt.Wait waitsFor) implements ClaimOutcome {}
+    record Again(Duration after, AdmissionAttempt.Wait waitsFor) implements ClaimOutcome {}
 
     /// The pool is not ready; the customer should try again in a moment.
     record Unavailable() implements ClaimOutcome {}

@@ -1,14 +1,14 @@
 package com.winemall.coupon.claim;
 
 import com.winemall.contracts.CouponCode;
-import com.winemall.coupon.code.Code;
+import com.winemall.coupon.code.NormalizedCode;
 import org.jspecify.annotations.Nullable;
 
 /// @param position in the queue, from 1
 public record ClaimResponse(
         Outcome outcome, @Nullable CouponCode couponCode, @Nullable Long position) {
 
-    static ClaimResponse assigned(Code code) {
+    static ClaimResponse assigned(NormalizedCode code) {
         return new ClaimResponse(Outcome.ASSIGNED, code.readable(), null);
     }
 

@@ -8,7 +8,7 @@ import com.winemall.firstcome.admission.AdmissionService;
 import com.winemall.firstcome.pool.AdmissionResult;
 import com.winemall.firstcome.pool.AdmissionStatus;
 import com.winemall.firstcome.pool.Arrival;
-import com.winemall.firstcome.pool.Attempt;
+import com.winemall.firstcome.pool.AdmissionAttempt;
 import com.winemall.firstcome.pool.LeaveResult;
 import com.winemall.firstcome.pool.Lottery;
 import com.winemall.firstcome.proof.AdmissionReceipts;
@@ -69,13 +69,13 @@ public class ClaimService {
                 .map(Claim::customerId)
                 .map(customer ->
                         switch (attempts.next()) {
-                            case Attempt.Again(var after, var waitsFor) ->
+                            case AdmissionAttempt.Again(var after, var waitsFor) ->
                                     new ClaimOutcome.Again(after, waitsFor);
-                            case Attempt.Decided(var result) ->
+                            case AdmissionAttempt.Decided(var result) ->
                                     outcome(campaignId, customer, result)
                                             .orElseGet(() ->
                                                     new ClaimOutcome.Again(
-                                                            RELEASE_DELAY, Attempt.Wait.TURN));
+                                                            RELEASE_DELAY, AdmissionAttempt.Wait.TURN));
                         })
                 .toList();
     }

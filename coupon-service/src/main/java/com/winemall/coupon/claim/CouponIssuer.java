@@ -7,13 +7,13 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Topics;
 import com.winemall.contracts.coupon.CouponEvent;
 import com.winemall.contracts.coupon.CouponEvent.CouponAssigned;
-import com.winemall.contracts.coupon.CouponEvent.CouponQueueLeft;
-import com.winemall.contracts.coupon.CouponEvent.CouponQueued;
+import com.winemall.contracts.coupon.CouponEvent.CouponWaitlistLeft;
+import com.winemall.contracts.coupon.CouponEvent.CouponWaitlisted;
 import com.winemall.coupon.claim.Coupons.Title;
-import com.winemall.coupon.code.Code;
+import com.winemall.coupon.code.NormalizedCode;
 import com.winemall.firstcome.pool.Admission;
 import com.winemall.firstcome.pool.PoolOwner;
-import com.winemall.firstcome.pool.QueuePosition;
+import com.winemall.firstcome.pool.WaitlistPosition;
 import com.winemall.starter.messaging.Outgoing;
 import com.winemall.starter.messaging.outbox.Outbox;
 import java.security.SecureRandom;
@@ -63,7 +63,7 @@ class CouponIssuer implements PoolOwner {
         for (var admission : admissions) {
             var campaign = new CampaignId(admission.poolId());
             var owner = new CustomerId(admission.person());
-            var code = Code.random(random);
+            var code = NormalizedCode.random(random);
             var title = Objects.requireNonNull(titles.get(admission.poolId()));
             given.add(new Coupon(code, campaign, owner, admission.reference()));
             events.add(
@@ -73,7 +73,7 @@ class CouponIssuer implements PoolOwner {
                             version(admission.ticket(), 0),
                             code.readable(),
                             title.name(),
-                            admission.fromQueue(),
+                            admission.fromWaitlist(),
                             title.validUntil(),
                             now));
         }
@@ -90,21 +90,21 @@ class CouponIssuer implements PoolOwner {
     }
 
     @Override
-    public void joined(List<QueuePosition> people) {
-        publishPositions(people, titlesOf(people, QueuePosition::poolId), clock.instant());
+    public void joined(List<WaitlistPosition> people) {
+        publishPositions(people, titlesOf(people, WaitlistPosition::poolId), clock.instant());
     }
 
     @Override
-    public void moved(List<QueuePosition> head, Instant at) {
+    public void moved(List<WaitlistPosition> head, Instant at) {
         publishPositions(head, Map.of(), at);
     }
 
-    private void publishPositions(List<QueuePosition> people, Map<UUID, Title> titles, Instant at) {
+    private void publishPositions(List<WaitlistPosition> people, Map<UUID, Title> titles, Instant at) {
         publish(
                 people.stream()
                         .map(it -> {
                             var title = titles.get(it.poolId());
-                            return new CouponQueued(
+                            return new CouponWaitlisted(
                                     new CampaignId(it.poolId()),
                                     new CustomerId(it.person()),
                                     version(it.ticket(), it.position()),
@@ -131,7 +131,7 @@ class CouponIssuer implements PoolOwner {
         publish(
                 admissions.stream()
                         .map(it ->
-                                new CouponQueueLeft(
+                                new CouponWaitlistLeft(
                                         new CampaignId(it.poolId()),
                                         new CustomerId(it.person()),
                                         version(it.ticket(), 0),

@@ -8,7 +8,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.winemall.contracts.CampaignId;
 import com.winemall.contracts.CustomerId;
-import com.winemall.coupon.code.Code;
+import com.winemall.coupon.code.NormalizedCode;
 import com.winemall.starter.database.commit.AfterCommit;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -29,7 +29,7 @@ class Coupons {
 
     /// Caches new codes by claim id, for the requests that wait for them. Claims are written in
     /// batches, and reading each code back would cost a query for every claim.
-    private final Cache<UUID, Code> newCodes =
+    private final Cache<UUID, NormalizedCode> newCodes =
             Caffeine.newBuilder()
                     .expireAfterWrite(Duration.ofSeconds(30))
                     .maximumSize(50_000)
@@ -61,7 +61,7 @@ class Coupons {
     }
 
     /// @param claimId of a committed admission
-    Optional<Code> newCode(UUID claimId) {
+    Optional<NormalizedCode> newCode(UUID claimId) {
         return Optional.ofNullable(newCodes.getIfPresent(claimId));
     }
 
@@ -78,7 +78,7 @@ class Coupons {
         return titles;
     }
 
-    Optional<Code> codeOf(CampaignId campaignId, CustomerId owner) {
+    Optional<NormalizedCode> codeOf(CampaignId campaignId, CustomerId owner) {
         return jdbc.sql(
                         """
                         select code
@@ -88,12 +88,12 @@ class Coupons {
                         """)
                 .param("campaign", campaignId.value())
                 .param("owner", owner.value())
-                .query((row, _) -> new Code(row.getString("code")))
+                .query((row, _) -> new NormalizedCode(row.getString("code")))
                 .optional();
     }
 
     /// Locks a customer's coupon until the transaction ends.
-    Optional<Coupon> lock(Code code, CustomerId owner) {
+    Optional<Coupon> lock(NormalizedCode code, CustomerId owner) {
         return jdbc.sql(
                         """
                         select code, campaign_id, customer_id, claim_id
@@ -137,7 +137,7 @@ class Coupons {
 
     private static Coupon coupon(ResultSet row, int number) throws SQLException {
         return new Coupon(
-                new Code(row.getString("code")),
+                new NormalizedCode(row.getString("code")),
                 new CampaignId(row.getObject("campaign_id", UUID.class)),
                 new CustomerId(row.getObject("customer_id", UUID.class)),
                 row.getObject("claim_id", UUID.class));

@@ -2,7 +2,7 @@ package com.winemall.coupon.claim;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.coupon.CouponApiProblem;
-import com.winemall.coupon.code.Code;
+import com.winemall.coupon.code.NormalizedCode;
 import com.winemall.coupon.code.CodeAttempts;
 import com.winemall.firstcome.admission.Admissions;
 import com.winemall.starter.web.Caller;
@@ -74,7 +74,7 @@ class GiveBackController {
                     throw new RetryLater(CommonProblem.TOO_MANY_REQUESTS, wait);
                 });
         boolean isOwn =
-                Code.parse(code)
+                NormalizedCode.parse(code)
                         .filter(known -> transaction.execute(_ -> giveBack(known, caller.id())))
                         .isPresent();
         if (!isOwn) {
@@ -85,7 +85,7 @@ class GiveBackController {
     }
 
     /// @return false if the customer does not have this coupon
-    private boolean giveBack(Code code, CustomerId customerId) {
+    private boolean giveBack(NormalizedCode code, CustomerId customerId) {
         var coupon = coupons.lock(code, customerId).orElse(null);
         if (coupon == null) {
             return false;

@@ -3,7 +3,7 @@ package com.winemall.coupon.redemption;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.coupon.CouponCommand;
 import com.winemall.contracts.reply.CouponReply;
-import com.winemall.coupon.code.Code;
+import com.winemall.coupon.code.NormalizedCode;
 import com.winemall.coupon.code.CodeAttempts;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -35,10 +35,10 @@ public class CouponCommandHandler {
     /// @return a reply for each command, in their order
     public List<CouponReply> handle(List<? extends CouponCommand> commands) {
         var now = clock.instant();
-        Set<Code> codes = new HashSet<>();
+        Set<NormalizedCode> codes = new HashSet<>();
         Set<OrderId> orders = new HashSet<>();
         for (var command : commands) {
-            Code.of(command.couponCode()).ifPresent(codes::add);
+            NormalizedCode.of(command.couponCode()).ifPresent(codes::add);
             orders.add(command.orderId());
         }
         var batch = redemptions.load(codes, orders, now);

@@ -2,7 +2,7 @@ package com.winemall.coupon.redemption;
 
 import com.winemall.contracts.CouponProblem;
 import com.winemall.contracts.OrderId;
-import com.winemall.coupon.code.Code;
+import com.winemall.coupon.code.NormalizedCode;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// reordered commands harmless.
 ///
 /// @param code null if the customer's text cannot be a code
-public record Redemption(OrderId orderId, @Nullable Code code, State state) {
+public record Redemption(OrderId orderId, @Nullable NormalizedCode code, State state) {
 
     Redemption to(State next) {
         return new Redemption(orderId, code, next);

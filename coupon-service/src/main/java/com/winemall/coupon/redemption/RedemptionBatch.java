@@ -12,7 +12,7 @@ import com.winemall.contracts.reply.CouponReply.CouponChecked;
 import com.winemall.contracts.reply.CouponReply.CouponRedeemed;
 import com.winemall.contracts.reply.CouponReply.CouponRejected;
 import com.winemall.contracts.reply.CouponReply.CouponReturned;
-import com.winemall.coupon.code.Code;
+import com.winemall.coupon.code.NormalizedCode;
 import com.winemall.coupon.redemption.Redemption.State;
 import java.time.Instant;
 import java.util.Collection;
@@ -29,9 +29,9 @@ import org.jspecify.annotations.Nullable;
 public final class RedemptionBatch {
 
     private final Instant now;
-    private final Map<Code, AssignedCoupon> coupons = new HashMap<>();
+    private final Map<NormalizedCode, AssignedCoupon> coupons = new HashMap<>();
     private final Map<OrderId, Redemption> redemptions = new HashMap<>();
-    private final Map<Code, OrderId> orderIds = new HashMap<>();
+    private final Map<NormalizedCode, OrderId> orderIds = new HashMap<>();
     private final Map<OrderId, Redemption> changed = new LinkedHashMap<>();
     private final Map<CustomerId, Integer> wrongCodesLeft = new HashMap<>();
     private final Map<CustomerId, Integer> wrongCodes = new HashMap<>();
@@ -89,7 +89,7 @@ public final class RedemptionBatch {
     private CouponReply redeem(RedeemCoupon command) {
         var redemption = redemptions.get(command.orderId());
         if (redemption == null) {
-            var code = Code.of(command.couponCode()).orElse(null);
+            var code = NormalizedCode.of(command.couponCode()).orElse(null);
             redemption = new Redemption(command.orderId(), code, decide(command));
             put(redemption);
         }
@@ -138,7 +138,7 @@ public final class RedemptionBatch {
     }
 
     private @Nullable AssignedCoupon couponOf(CouponCommand command) {
-        return Code.of(command.couponCode()).map(coupons::get).orElse(null);
+        return NormalizedCode.of(command.couponCode()).map(coupons::get).orElse(null);
     }
 
     /// Returns the command's coupon, or null if it is unknown or belongs to another customer.
@@ -160,7 +160,7 @@ public final class RedemptionBatch {
     private CouponReply giveBack(ReturnCoupon command) {
         var redemption = redemptions.get(command.orderId());
         if (redemption == null) {
-            var code = Code.of(command.couponCode()).orElse(null);
+            var code = NormalizedCode.of(command.couponCode()).orElse(null);
             put(new Redemption(command.orderId(), code, new State.Returned(null)));
         } else if (redemption.state() instanceof State.Redeemed redeemed) {
             orderIds.remove(redemption.code());

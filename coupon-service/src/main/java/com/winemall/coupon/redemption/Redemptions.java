@@ -8,7 +8,7 @@ import com.winemall.contracts.CouponProblem;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.coupon.campaign.CouponTerms;
-import com.winemall.coupon.code.Code;
+import com.winemall.coupon.code.NormalizedCode;
 import com.winemall.coupon.redemption.Redemption.State;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -40,14 +40,14 @@ class Redemptions {
     /// Locks the coupons, and reads the redemptions of these orders and of all orders that use the
     /// coupons. The second statement sees what was committed while the first one waited for its
     /// locks.
-    RedemptionBatch load(Set<Code> codes, Set<OrderId> orders, Instant now) {
+    RedemptionBatch load(Set<NormalizedCode> codes, Set<OrderId> orders, Instant now) {
         var coupons = lockCoupons(codes);
         return new RedemptionBatch(now, coupons, redemptionsOf(coupons, orders));
     }
 
     /// A revoked coupon is read as one that expired long ago, so that an instance whose clock is
     /// behind refuses it, too.
-    private List<AssignedCoupon> lockCoupons(Set<Code> codes) {
+    private List<AssignedCoupon> lockCoupons(Set<NormalizedCode> codes) {
         return jdbc.sql(
                         """
                         select coupon.code, coupon.customer_id, campaign.discount_type,
@@ -64,7 +64,7 @@ class Redemptions {
                             for no key update) coupon
                         join campaign on campaign.id = coupon.campaign_id
                         """)
-                .param("codes", texts(new TreeSet<>(codes), Code::symbols))
+                .param("codes", texts(new TreeSet<>(codes), NormalizedCode::symbols))
                 .query(Redemptions::coupon)
                 .list();
     }
@@ -161,7 +161,7 @@ class Redemptions {
         var code = row.getString("coupon_code");
         return new Redemption(
                 new OrderId(row.getObject("order_id", UUID.class)),
-                code == null ? null : new Code(code),
+                code == null ? null : new NormalizedCode(code),
                 state(row));
     }
 
@@ -179,7 +179,7 @@ class Redemptions {
 
     private static AssignedCoupon coupon(ResultSet row, int number) throws SQLException {
         return new AssignedCoupon(
-                new Code(row.getString("code")),
+                new NormalizedCode(row.getString("code")),
                 new CustomerId(row.getObject("customer_id", UUID.class)),
                 CouponTerms.read(row));
     }

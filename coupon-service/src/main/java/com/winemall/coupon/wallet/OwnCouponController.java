@@ -5,7 +5,7 @@ import com.winemall.contracts.CouponCode;
 import com.winemall.contracts.OrderId;
 import com.winemall.coupon.campaign.CouponTerms;
 import com.winemall.coupon.campaign.Discount;
-import com.winemall.coupon.code.Code;
+import com.winemall.coupon.code.NormalizedCode;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
@@ -76,7 +76,7 @@ class OwnCouponController {
         var terms = CouponTerms.read(row);
         var order = row.getObject("order_id", UUID.class);
         return new OwnCoupon(
-                new Code(row.getString("code")).readable(),
+                new NormalizedCode(row.getString("code")).readable(),
                 new CampaignId(row.getObject("id", UUID.class)),
                 terms.discount(),
                 terms.minimumSubtotal(),

@@ -9,7 +9,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Topics;
 import com.winemall.contracts.coupon.CouponEvent;
 import com.winemall.contracts.coupon.CouponEvent.CouponAssigned;
-import com.winemall.contracts.coupon.CouponEvent.CouponQueued;
+import com.winemall.contracts.coupon.CouponEvent.CouponWaitlisted;
 import com.winemall.contracts.user.UserEvent;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
 import com.winemall.coupon.AllAtOnce;
@@ -17,7 +17,7 @@ import com.winemall.coupon.Api;
 import com.winemall.coupon.CouponServiceTest;
 import com.winemall.coupon.Mall;
 import com.winemall.coupon.claim.ClaimOutcome.Claimed;
-import com.winemall.coupon.code.Code;
+import com.winemall.coupon.code.NormalizedCode;
 import com.winemall.firstcome.redis.PoolKeys;
 import com.winemall.firstcome.upkeep.PoolAudits;
 import com.winemall.firstcome.upkeep.Pools;
@@ -144,10 +144,10 @@ class ClaimIT {
         mall.claim(campaign, ben);
         mall.claim(campaign, cleo);
 
-        assertThat(mall.leaveQueue(campaign, ben).status()).isEqualTo(204);
+        assertThat(mall.leaveWaitlist(campaign, ben).status()).isEqualTo(204);
 
-        assertThat(mall.leaveQueue(campaign, ben).refusal()).isEqualTo("404 NOT_IN_QUEUE");
-        assertThat(mall.leaveQueue(campaign, anna).refusal()).isEqualTo("404 NOT_IN_QUEUE");
+        assertThat(mall.leaveWaitlist(campaign, ben).refusal()).isEqualTo("404 NOT_IN_QUEUE");
+        assertThat(mall.leaveWaitlist(campaign, anna).refusal()).isEqualTo("404 NOT_IN_QUEUE");
         assertThat(mall.claimOf(campaign, ben).refusal()).isEqualTo("404 CLAIM_NOT_FOUND");
         assertThat(mall.claimOf(campaign, cleo).body().path("position").asInt()).isEqualTo(1);
         assertThat(mall.giveBack(coupon, anna).status()).isEqualTo(204);
@@ -232,7 +232,7 @@ class ClaimIT {
                 .containsExactlyInAnyOrder(
                         new CouponAssigned(
                                 campaign, anna, 2L << 24, code, "Spring", false, until, start),
-                        new CouponQueued(campaign, ben, (3L << 24) - 1, 1, "Spring", start),
+                        new CouponWaitlisted(campaign, ben, (3L << 24) - 1, 1, "Spring", start),
                         new CouponAssigned(
                                 campaign,
                                 ben,
@@ -266,9 +266,9 @@ class ClaimIT {
                 .untilAsserted(() -> {
                     clock.advance(Duration.ofSeconds(1));
                     for (var event : events.messages()) {
-                        if (event instanceof CouponQueued queued
-                                && queued.customerId().equals(cleo)) {
-                            positions.put(queued.version(), queued.position());
+                        if (event instanceof CouponWaitlisted waitlisted
+                                && waitlisted.customerId().equals(cleo)) {
+                            positions.put(waitlisted.version(), waitlisted.position());
                         }
                     }
                     assertThat(positions.values()).containsExactly(2L, 1L);
@@ -698,8 +698,8 @@ class ClaimIT {
     }
 
     /// The assigned coupons.
-    private Map<CustomerId, Code> codes(CampaignId campaign) {
-        Map<CustomerId, Code> codes = new HashMap<>();
+    private Map<CustomerId, NormalizedCode> codes(CampaignId campaign) {
+        Map<CustomerId, NormalizedCode> codes = new HashMap<>();
         jdbc.sql(
                         """
                         select customer_id, code
@@ -710,7 +710,7 @@ class ClaimIT {
                 .query(row -> {
                     codes.put(
                             new CustomerId(row.getObject("customer_id", UUID.class)),
-                            new Code(row.getString("code")));
+                            new NormalizedCode(row.getString("code")));
                 });
         return codes;
     }

@@ -18,7 +18,7 @@ import com.winemall.contracts.reply.CouponReply.CouponReturned;
 import com.winemall.coupon.campaign.CouponTerms;
 import com.winemall.coupon.campaign.CouponTerms.Validity;
 import com.winemall.coupon.campaign.Discount;
-import com.winemall.coupon.code.Code;
+import com.winemall.coupon.code.NormalizedCode;
 import com.winemall.coupon.redemption.Redemption.State;
 import java.time.Instant;
 import java.util.List;
@@ -32,7 +32,7 @@ class RedemptionBatchTest {
 
     private static final Instant NOW = Instant.parse("2026-05-17T00:00:00Z");
     private static final Validity OPEN = new Validity(null, NOW.plusSeconds(60));
-    private static final Code CODE = new Code("01AB34CD56EF78GH");
+    private static final NormalizedCode CODE = new NormalizedCode("01AB34CD56EF78GH");
     private static final CustomerId ANNA = new CustomerId(new UUID(1, 1));
     private static final CustomerId BEN = new CustomerId(new UUID(1, 2));
     private static final OrderId ORDER = new OrderId(new UUID(2, 1));

@@ -4,7 +4,7 @@ import com.winemall.contracts.coupon.CouponCommand;
 import com.winemall.contracts.coupon.CouponEvent;
 import com.winemall.contracts.order.EntryDecided;
 import com.winemall.contracts.order.OrderEvent;
-import com.winemall.contracts.order.QueueEvent;
+import com.winemall.contracts.order.SaleNotice;
 import com.winemall.contracts.order.SettingsChanged;
 import com.winemall.contracts.outcome.OrderOutcome;
 import com.winemall.contracts.product.ProductCommand;
@@ -23,7 +23,7 @@ public final class Topics {
     public static final Topic<OrderEvent> ORDER_EVENTS = Topic.of("order.events", OrderEvent.class);
     public static final Topic<EntryDecided> ORDER_ENTRIES =
             Topic.of("order.entries", EntryDecided.class);
-    public static final Topic<QueueEvent> ORDER_QUEUES = Topic.of("order.queues", QueueEvent.class);
+    public static final Topic<SaleNotice> ORDER_QUEUES = Topic.of("order.queues", SaleNotice.class);
     public static final Topic<SettingsChanged> ORDER_SETTINGS =
             Topic.of("order.settings", SettingsChanged.class);
 

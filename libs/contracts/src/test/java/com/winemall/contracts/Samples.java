@@ -4,8 +4,8 @@ import com.winemall.contracts.coupon.CouponCommand.CheckCoupon;
 import com.winemall.contracts.coupon.CouponCommand.RedeemCoupon;
 import com.winemall.contracts.coupon.CouponCommand.ReturnCoupon;
 import com.winemall.contracts.coupon.CouponEvent.CouponAssigned;
-import com.winemall.contracts.coupon.CouponEvent.CouponQueueLeft;
-import com.winemall.contracts.coupon.CouponEvent.CouponQueued;
+import com.winemall.contracts.coupon.CouponEvent.CouponWaitlistLeft;
+import com.winemall.contracts.coupon.CouponEvent.CouponWaitlisted;
 import com.winemall.contracts.order.EntryDecided;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.AddressChanged;
@@ -28,18 +28,18 @@ import com.winemall.contracts.order.OrderEvent.ShipmentWithdrawn;
 import com.winemall.contracts.order.Parcel;
 import com.winemall.contracts.order.Purchase;
 import com.winemall.contracts.order.PurchaseVat;
-import com.winemall.contracts.order.QueueEvent;
-import com.winemall.contracts.order.QueueEvent.AllocationEnding;
-import com.winemall.contracts.order.QueueEvent.AllocationOffered;
-import com.winemall.contracts.order.QueueEvent.AllocationWithdrawn;
-import com.winemall.contracts.order.QueueEvent.BallotEntryExcluded;
-import com.winemall.contracts.order.QueueEvent.BallotEntryReadmitted;
-import com.winemall.contracts.order.QueueEvent.BallotLost;
-import com.winemall.contracts.order.QueueEvent.BallotWinReduced;
-import com.winemall.contracts.order.QueueEvent.QueueClosed;
-import com.winemall.contracts.order.QueueEvent.QueueJoined;
-import com.winemall.contracts.order.QueueEvent.SaleCalledOff;
-import com.winemall.contracts.order.QueueEvent.WishNotGranted;
+import com.winemall.contracts.order.SaleNotice;
+import com.winemall.contracts.order.SaleNotice.AllocationEnding;
+import com.winemall.contracts.order.SaleNotice.AllocationOffered;
+import com.winemall.contracts.order.SaleNotice.AllocationWithdrawn;
+import com.winemall.contracts.order.SaleNotice.BallotEntryExcluded;
+import com.winemall.contracts.order.SaleNotice.BallotEntryReadmitted;
+import com.winemall.contracts.order.SaleNotice.BallotLost;
+import com.winemall.contracts.order.SaleNotice.BallotWinReduced;
+import com.winemall.contracts.order.SaleNotice.WaitlistClosed;
+import com.winemall.contracts.order.SaleNotice.WaitlistJoined;
+import com.winemall.contracts.order.SaleNotice.SaleCancelled;
+import com.winemall.contracts.order.SaleNotice.RequestNotGranted;
 import com.winemall.contracts.order.SettingsChanged;
 import com.winemall.contracts.order.TransferAccount;
 import com.winemall.contracts.outcome.OrderOutcome.OrderAwaitingStock;
@@ -199,7 +199,7 @@ final class Samples {
                         CUSTOMER,
                         LINES,
                         COUPON,
-                        WhenOutOfStock.RESERVE,
+                        WhenOutOfStock.BACKORDER,
                         EVENT,
                         Duration.ofMinutes(5),
                         Duration.ofMinutes(30),
@@ -364,7 +364,7 @@ final class Samples {
                         CUSTOMER,
                         61,
                         "12월 배정",
-                        List.of(new QueueEvent.OfferedShare(MARGAUX, null, 3, 29_000, 6, 4_500)),
+                        List.of(new SaleNotice.OfferedShare(MARGAUX, null, 3, 29_000, 6, 4_500)),
                         12,
                         AT,
                         AT,
@@ -377,7 +377,7 @@ final class Samples {
                         CUSTOMER,
                         61,
                         "12월 배정",
-                        List.of(new QueueEvent.OfferedShare(MARGAUX, null, 3, 29_000, 6, 4_500)),
+                        List.of(new SaleNotice.OfferedShare(MARGAUX, null, 3, 29_000, 6, 4_500)),
                         12,
                         AT,
                         AT));
@@ -495,9 +495,9 @@ final class Samples {
 
         add(
                 Topics.ORDER_QUEUES,
-                new SaleCalledOff(EVENT, CUSTOMER, 0, "12월 선착순", "Corked.", AT, null));
-        add(Topics.ORDER_QUEUES, new QueueJoined(EVENT, CUSTOMER, 61, "12월 선착순", 9, AT, null));
-        add(Topics.ORDER_QUEUES, new QueueClosed(EVENT, CUSTOMER, 61, "12월 선착순", AT, null));
+                new SaleCancelled(EVENT, CUSTOMER, 0, "12월 선착순", "Corked.", AT, null));
+        add(Topics.ORDER_QUEUES, new WaitlistJoined(EVENT, CUSTOMER, 61, "12월 선착순", 9, AT, null));
+        add(Topics.ORDER_QUEUES, new WaitlistClosed(EVENT, CUSTOMER, 61, "12월 선착순", AT, null));
         add(
                 Topics.ORDER_QUEUES,
                 new AllocationOffered(
@@ -505,7 +505,7 @@ final class Samples {
                         CUSTOMER,
                         61,
                         "12월 배정",
-                        List.of(new QueueEvent.OfferedShare(MARGAUX, null, 3, 29_000, null, null)),
+                        List.of(new SaleNotice.OfferedShare(MARGAUX, null, 3, 29_000, null, null)),
                         null,
                         AT,
                         AT,
@@ -517,12 +517,12 @@ final class Samples {
                         CUSTOMER,
                         61,
                         "12월 배정",
-                        List.of(new QueueEvent.OfferedShare(MARGAUX, null, 3, 29_000, null, null)),
+                        List.of(new SaleNotice.OfferedShare(MARGAUX, null, 3, 29_000, null, null)),
                         null,
                         AT,
                         AT));
         add(Topics.ORDER_QUEUES, new AllocationWithdrawn(EVENT, CUSTOMER, 61, "12월 배정", AT, null));
-        add(Topics.ORDER_QUEUES, new WishNotGranted(EVENT, CUSTOMER, 61, "12월 배정", AT, null));
+        add(Topics.ORDER_QUEUES, new RequestNotGranted(EVENT, CUSTOMER, 61, "12월 배정", AT, null));
 
         add(
                 Topics.ORDER_OUTCOMES,
@@ -611,24 +611,24 @@ final class Samples {
                         new CommandId(MARGAUX + "/shortage/2"), MARGAUX, 2, List.of(ORDER)));
         add(
                 Topics.ORDER_QUEUES,
-                new QueueEvent.BallotEntered(
+                new SaleNotice.BallotEntered(
                         EVENT,
                         CUSTOMER,
                         7,
                         "12월 배정",
                         List.of(
-                                new QueueEvent.EnteredItem(TITLE, 1, 6),
-                                new QueueEvent.EnteredItem(null, 2, null)),
+                                new SaleNotice.EnteredItem(TITLE, 1, 6),
+                                new SaleNotice.EnteredItem(null, 2, null)),
                         AT,
                         LATER,
                         "a.b.c",
                         AT));
         add(
                 Topics.ORDER_QUEUES,
-                new QueueEvent.BallotEntryWithdrawn(EVENT, CUSTOMER, 8, "12월 배정", AT));
+                new SaleNotice.BallotEntryWithdrawn(EVENT, CUSTOMER, 8, "12월 배정", AT));
         add(
                 Topics.ORDER_QUEUES,
-                new QueueEvent.BallotListed(
+                new SaleNotice.BallotListed(
                         EVENT, CUSTOMER, 0, "12월 배정", "c4", LATER, "a.b.c", AT));
         add(Topics.ORDER_REPLIES, new WinnerTold(new CommandId(ORDER + "/told"), ORDER, AT));
         add(
@@ -672,7 +672,7 @@ final class Samples {
                         ORDER,
                         CUSTOMER,
                         LINES,
-                        WhenOutOfStock.RESERVE,
+                        WhenOutOfStock.BACKORDER,
                         EVENT,
                         Duration.ofSeconds(390),
                         Duration.ofMinutes(31),
@@ -807,15 +807,15 @@ final class Samples {
         add(
                 Topics.ORDER_QUEUES,
                 "titled",
-                new SaleCalledOff(EVENT, CUSTOMER, 0, "12월 선착순", "Corked.", AT, TITLE));
+                new SaleCancelled(EVENT, CUSTOMER, 0, "12월 선착순", "Corked.", AT, TITLE));
         add(
                 Topics.ORDER_QUEUES,
                 "titled",
-                new QueueJoined(EVENT, CUSTOMER, 61, "12월 선착순", 9, AT, TITLE));
+                new WaitlistJoined(EVENT, CUSTOMER, 61, "12월 선착순", 9, AT, TITLE));
         add(
                 Topics.ORDER_QUEUES,
                 "titled",
-                new QueueClosed(EVENT, CUSTOMER, 61, "12월 선착순", AT, TITLE));
+                new WaitlistClosed(EVENT, CUSTOMER, 61, "12월 선착순", AT, TITLE));
         add(
                 Topics.ORDER_QUEUES,
                 "titled",
@@ -824,7 +824,7 @@ final class Samples {
                         CUSTOMER,
                         61,
                         "12월 배정",
-                        List.of(new QueueEvent.OfferedShare(MARGAUX, TITLE, 3, 29_000, null, null)),
+                        List.of(new SaleNotice.OfferedShare(MARGAUX, TITLE, 3, 29_000, null, null)),
                         null,
                         AT,
                         AT,
@@ -837,7 +837,7 @@ final class Samples {
                         CUSTOMER,
                         61,
                         "12월 배정",
-                        List.of(new QueueEvent.OfferedShare(MARGAUX, TITLE, 3, 29_000, null, null)),
+                        List.of(new SaleNotice.OfferedShare(MARGAUX, TITLE, 3, 29_000, null, null)),
                         null,
                         AT,
                         AT,
@@ -850,7 +850,7 @@ final class Samples {
                         CUSTOMER,
                         61,
                         "12월 배정",
-                        List.of(new QueueEvent.OfferedShare(MARGAUX, TITLE, 3, 29_000, null, null)),
+                        List.of(new SaleNotice.OfferedShare(MARGAUX, TITLE, 3, 29_000, null, null)),
                         null,
                         AT,
                         AT));
@@ -861,7 +861,7 @@ final class Samples {
         add(
                 Topics.ORDER_QUEUES,
                 "titled",
-                new WishNotGranted(EVENT, CUSTOMER, 61, "12월 배정", AT, TITLE));
+                new RequestNotGranted(EVENT, CUSTOMER, 61, "12월 배정", AT, TITLE));
         add(
                 Topics.ORDER_REPLIES,
                 "titled",
@@ -1138,9 +1138,9 @@ final class Samples {
                 new CouponAssigned(CAMPAIGN, CUSTOMER, 2, COUPON, "봄맞이 할인", true, LATER, AT));
         add(
                 Topics.COUPON_EVENTS,
-                new CouponQueued(CAMPAIGN, CUSTOMER, 1, 5_000_000_000L, "봄맞이 할인", AT));
-        add(Topics.COUPON_EVENTS, "moved", new CouponQueued(CAMPAIGN, CUSTOMER, 2, 7, null, AT));
-        add(Topics.COUPON_EVENTS, new CouponQueueLeft(CAMPAIGN, CUSTOMER, 3, "봄맞이 할인", true, AT));
+                new CouponWaitlisted(CAMPAIGN, CUSTOMER, 1, 5_000_000_000L, "봄맞이 할인", AT));
+        add(Topics.COUPON_EVENTS, "moved", new CouponWaitlisted(CAMPAIGN, CUSTOMER, 2, 7, null, AT));
+        add(Topics.COUPON_EVENTS, new CouponWaitlistLeft(CAMPAIGN, CUSTOMER, 3, "봄맞이 할인", true, AT));
     }
 
     private void settings() {

@@ -10,7 +10,7 @@ import com.winemall.contracts.order.OrderEvent.OrderPaid;
 import com.winemall.contracts.order.OrderEvent.OrderReady;
 import com.winemall.contracts.order.OrderEvent.OrderShipped;
 import com.winemall.contracts.order.OrderEvent.ShipmentWithdrawn;
-import com.winemall.contracts.order.QueueEvent;
+import com.winemall.contracts.order.SaleNotice;
 import com.winemall.contracts.order.SettingsChanged;
 import com.winemall.contracts.outcome.OrderOutcome;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
@@ -107,11 +107,11 @@ record Traffic(Topic<?> topic, String carries, List<Party> parties) {
                     on(
                             Topics.ORDER_QUEUES,
                             "Places in the queues of sales, and on the lists of allocations.",
-                            sends("order-service", "Sends the events.", QueueEvent.class),
+                            sends("order-service", "Sends the events.", SaleNotice.class),
                             receives(
                                     "notification-service",
                                     "Sends e-mails about joining a queue, and about its end.",
-                                    QueueEvent.class)),
+                                    SaleNotice.class)),
                     on(
                             Topics.ORDER_SETTINGS,
                             "The merchant's settings.",

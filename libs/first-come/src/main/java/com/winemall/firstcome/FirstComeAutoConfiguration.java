@@ -2,11 +2,11 @@ package com.winemall.firstcome;
 
 import com.winemall.firstcome.admission.AdmissionService;
 import com.winemall.firstcome.admission.Admissions;
-import com.winemall.firstcome.admission.Departures;
+import com.winemall.firstcome.admission.AccountDeletions;
 import com.winemall.firstcome.admission.DirtyPools;
 import com.winemall.firstcome.admission.EntryWriter;
-import com.winemall.firstcome.admission.QueueGauge;
-import com.winemall.firstcome.admission.Statistics;
+import com.winemall.firstcome.admission.WaitlistGauge;
+import com.winemall.firstcome.admission.StatisticsRecorder;
 import com.winemall.firstcome.batches.EntryBatches;
 import com.winemall.firstcome.pool.FirstComeLimits;
 import com.winemall.firstcome.pool.FirstComeSettings;
@@ -52,7 +52,7 @@ import org.springframework.context.annotation.Import;
     AdmissionService.class,
     Admissions.class,
     ConsistencyMonitor.class,
-    Departures.class,
+    AccountDeletions.class,
     DirtyPools.class,
     EntryBatches.class,
     EntryWriter.class,
@@ -66,10 +66,10 @@ import org.springframework.context.annotation.Import;
     PoolRepair.class,
     PoolScripts.class,
     Pools.class,
-    QueueGauge.class,
+    WaitlistGauge.class,
     ReconcilerWorker.class,
     RedisConfiguration.class,
-    Statistics.class,
+    StatisticsRecorder.class,
     Watermarks.class
 })
 public class FirstComeAutoConfiguration {

@@ -2,7 +2,7 @@ package com.winemall.firstcome;
 
 import static com.winemall.firstcome.TestPools.arrival;
 import static com.winemall.firstcome.TestPools.decide;
-import static com.winemall.firstcome.TestPools.withQueue;
+import static com.winemall.firstcome.TestPools.withWaitlist;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.firstcome.admission.AdmissionService;
@@ -52,7 +52,7 @@ class AddedColumnsIT {
 
     @Test
     void no_admission_fails_while_columns_are_added() {
-        var terms = withQueue(1_000_000);
+        var terms = withWaitlist(1_000_000);
         pools.open(terms);
 
         AddedColumns.assertHarmless(database, () -> enterAndRelease(terms.poolId()));

@@ -6,7 +6,7 @@ import static com.winemall.firstcome.TestPools.crowd;
 import static com.winemall.firstcome.TestPools.decide;
 import static com.winemall.firstcome.TestPools.people;
 import static com.winemall.firstcome.TestPools.terms;
-import static com.winemall.firstcome.TestPools.withQueue;
+import static com.winemall.firstcome.TestPools.withWaitlist;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
@@ -18,21 +18,21 @@ import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jwt.SignedJWT;
 import com.winemall.firstcome.admission.AdmissionService;
 import com.winemall.firstcome.admission.Admissions;
-import com.winemall.firstcome.admission.Departures;
+import com.winemall.firstcome.admission.AccountDeletions;
 import com.winemall.firstcome.admission.DirtyPools;
-import com.winemall.firstcome.admission.Statistics;
+import com.winemall.firstcome.admission.StatisticsRecorder;
 import com.winemall.firstcome.pool.Admission;
 import com.winemall.firstcome.pool.AdmissionResult;
 import com.winemall.firstcome.pool.AdmissionStatus;
 import com.winemall.firstcome.pool.Arrival;
-import com.winemall.firstcome.pool.Attempt;
+import com.winemall.firstcome.pool.AdmissionAttempt;
 import com.winemall.firstcome.pool.FirstComeLimits;
 import com.winemall.firstcome.pool.LeaveResult;
 import com.winemall.firstcome.pool.Lottery;
 import com.winemall.firstcome.pool.PoolRow;
 import com.winemall.firstcome.pool.PoolState;
 import com.winemall.firstcome.pool.PoolTerms;
-import com.winemall.firstcome.pool.SecondCount;
+import com.winemall.firstcome.pool.CountPerSecond;
 import com.winemall.firstcome.pool.Wave;
 import com.winemall.firstcome.pool.Wave.Kept;
 import com.winemall.firstcome.postgres.JdbcAdmissions;
@@ -102,7 +102,7 @@ class AdmissionServiceIT {
     private final Pools pools;
     private final Admissions admissions;
     private final PoolAudits audits;
-    private final Statistics statistics;
+    private final StatisticsRecorder statistics;
     private final AdmissionReceipts receipts;
     private final AdmissionLog log;
     private final TestShop.Owner owner;
@@ -113,7 +113,7 @@ class AdmissionServiceIT {
     private final JdbcPools rows;
     private final PoolScripts scripts;
     private final FirstComeLimits limits;
-    private final Departures departures;
+    private final AccountDeletions departures;
     private final UUID gateway = UUID.randomUUID();
     private final List<UUID> opened = new ArrayList<>();
 
@@ -122,7 +122,7 @@ class AdmissionServiceIT {
             Pools pools,
             Admissions admissions,
             PoolAudits audits,
-            Statistics statistics,
+            StatisticsRecorder statistics,
             AdmissionReceipts receipts,
             AdmissionLog log,
             TestShop.Owner owner,
@@ -133,7 +133,7 @@ class AdmissionServiceIT {
             JdbcPools rows,
             PoolScripts scripts,
             FirstComeLimits limits,
-            Departures departures) {
+            AccountDeletions departures) {
         this.service = service;
         this.pools = pools;
         this.admissions = admissions;
@@ -195,7 +195,7 @@ class AdmissionServiceIT {
 
     @Test
     void people_who_come_too_late_get_their_positions_in_the_queue() {
-        var pool = open(withQueue(10));
+        var pool = open(withWaitlist(10));
 
         var told = crowd(people(300), person -> enterUntilDecided(pool, person));
 
@@ -212,7 +212,7 @@ class AdmissionServiceIT {
 
     @Test
     void released_units_go_to_the_queue_in_order_and_not_to_new_arrivals() {
-        var pool = open(withQueue(3));
+        var pool = open(withWaitlist(3));
         var firsts = admissions(enter(pool, people(3)));
         var waiting = people(5);
         enter(pool, waiting);
@@ -230,7 +230,7 @@ class AdmissionServiceIT {
         assertThat(service.status(pool, waiting.get(2))).isEqualTo(waitingAt(1, true));
         var served = (AdmissionResult.Admitted) service.status(pool, waiting.getFirst());
         assertThat(served.admission().number()).isEqualTo(4);
-        assertThat(served.admission().fromQueue()).isTrue();
+        assertThat(served.admission().fromWaitlist()).isTrue();
         assertNoDrift(pool);
     }
 
@@ -309,7 +309,7 @@ class AdmissionServiceIT {
 
     @Test
     void a_request_key_cannot_be_reused_for_another_quantity() {
-        var pool = open(withQueue(1));
+        var pool = open(withWaitlist(1));
         var served = UUID.randomUUID();
         var waiting = UUID.randomUUID();
 
@@ -328,7 +328,7 @@ class AdmissionServiceIT {
 
     @Test
     void a_unit_refused_by_the_owner_goes_to_the_next_person() {
-        var pool = open(withQueue(1));
+        var pool = open(withWaitlist(1));
         var unwelcome = UUID.randomUUID();
         owner.unwelcome.add(unwelcome);
 
@@ -350,7 +350,7 @@ class AdmissionServiceIT {
         owner.unwelcome.add(click.person());
 
         assertThat(service.attempt(pool, List.of(click, click)))
-                .noneMatch(it -> it instanceof Attempt.Decided(AdmissionResult.Admitted _));
+                .noneMatch(it -> it instanceof AdmissionAttempt.Decided(AdmissionResult.Admitted _));
 
         await().atMost(TIMEOUT).until(() -> pools.find(pool).orElseThrow().free() == 5);
         assertNoDrift(pool);
@@ -376,17 +376,17 @@ class AdmissionServiceIT {
 
     @Test
     void people_who_leave_the_queue_are_skipped() {
-        var pool = open(withQueue(1));
+        var pool = open(withWaitlist(1));
         var first = admissions(enter(pool, people(1))).getFirst();
         var waiting = people(3);
         enter(pool, waiting);
 
         assertThat(service.leave(pool, waiting.get(0))).isEqualTo(LeaveResult.LEFT);
-        assertThat(service.leave(pool, waiting.get(0))).isEqualTo(LeaveResult.NOT_IN_QUEUE);
-        assertThat(service.leave(pool, UUID.randomUUID())).isEqualTo(LeaveResult.NOT_IN_QUEUE);
-        assertThat(service.leave(pool, first.person())).isEqualTo(LeaveResult.NOT_IN_QUEUE);
+        assertThat(service.leave(pool, waiting.get(0))).isEqualTo(LeaveResult.NOT_WAITING);
+        assertThat(service.leave(pool, UUID.randomUUID())).isEqualTo(LeaveResult.NOT_WAITING);
+        assertThat(service.leave(pool, first.person())).isEqualTo(LeaveResult.NOT_WAITING);
         assertThat(service.leave(UUID.randomUUID(), first.person()))
-                .isEqualTo(LeaveResult.NOT_IN_QUEUE);
+                .isEqualTo(LeaveResult.NOT_WAITING);
         release(first);
         awaitWares(pool, 2);
 
@@ -400,8 +400,8 @@ class AdmissionServiceIT {
 
     @Test
     void people_who_are_gone_leave_all_queues_once_and_keep_what_they_have() {
-        var pool = open(withQueue(1));
-        var other = open(withQueue(1));
+        var pool = open(withWaitlist(1));
+        var other = open(withWaitlist(1));
         var gone = UUID.randomUUID();
         var next = UUID.randomUUID();
         enter(pool, people(1));
@@ -423,7 +423,7 @@ class AdmissionServiceIT {
 
     @Test
     void a_departure_that_failed_is_repeated_when_it_is_due() {
-        var pool = open(withQueue(1));
+        var pool = open(withWaitlist(1));
         var gone = UUID.randomUUID();
         enter(pool, people(1));
         enter(pool, List.of(gone));
@@ -488,7 +488,7 @@ class AdmissionServiceIT {
 
     @Test
     void a_person_who_leaves_while_units_come_back_is_either_out_or_admitted() {
-        var pool = open(withQueue(20));
+        var pool = open(withWaitlist(20));
         var firsts = admissions(enter(pool, people(20)));
         var waiting = people(40);
         enterInBatches(pool, waiting);
@@ -506,7 +506,7 @@ class AdmissionServiceIT {
                                 return Map.entry(person, service.leave(pool, person));
                             }
                             release(first);
-                            return Map.entry(person, LeaveResult.NOT_IN_QUEUE);
+                            return Map.entry(person, LeaveResult.NOT_WAITING);
                         });
 
         assertNoDrift(pool);
@@ -528,7 +528,7 @@ class AdmissionServiceIT {
 
     @Test
     void a_person_cannot_leave_a_queue_that_redis_has_lost_until_it_is_rebuilt() {
-        var pool = open(withQueue(1));
+        var pool = open(withWaitlist(1));
         enter(pool, people(1));
         var waiting = people(2);
         enter(pool, waiting);
@@ -628,7 +628,7 @@ class AdmissionServiceIT {
 
     @Test
     void when_the_queue_moves_the_owner_gets_the_new_positions() {
-        var pool = open(withQueue(1));
+        var pool = open(withWaitlist(1));
         var first = admissions(enter(pool, people(1))).getFirst();
         var waiting = people(4);
         enter(pool, waiting);
@@ -665,7 +665,7 @@ class AdmissionServiceIT {
 
     @Test
     void added_units_go_to_the_queue_first() {
-        var pool = open(withQueue(1));
+        var pool = open(withWaitlist(1));
         var told = people(700);
         enterInBatches(pool, told);
 
@@ -691,7 +691,7 @@ class AdmissionServiceIT {
                         pool,
                         List.of(twice, twice, arrival(people.get(1)), arrival(people.get(2))));
 
-        var results = attempts.stream().map(it -> ((Attempt.Decided) it).result()).toList();
+        var results = attempts.stream().map(it -> ((AdmissionAttempt.Decided) it).result()).toList();
         assertThat(results.subList(0, 3))
                 .extracting(
                         it -> ((AdmissionResult.Admitted) it).admission().number(),
@@ -714,7 +714,7 @@ class AdmissionServiceIT {
         var early = TestPools.people(PoolScripts.CHUNK + 20);
         var arrivals = early.stream().map(it -> arrivedAt(it, justBefore)).toList();
 
-        assertThat(service.attempt(pool, arrivals)).hasOnlyElementsOfType(Attempt.Again.class);
+        assertThat(service.attempt(pool, arrivals)).hasOnlyElementsOfType(AdmissionAttempt.Again.class);
         service.attempt(pool, arrivals.subList(0, 3));
         allowDraws();
 
@@ -732,7 +732,7 @@ class AdmissionServiceIT {
             assertThat(told.again()).isFalse();
             assertThat(told.admission().number()).isEqualTo(i + 1);
             assertThat(told.admission().arrivedAt()).isEqualTo(opening);
-            assertThat(told.admission().fromQueue()).isFalse();
+            assertThat(told.admission().fromWaitlist()).isFalse();
         }
         assertThat(decide(service, pool, arrival(inOrder.get(5)))).isEqualTo(waitingAt(1, false));
         assertThat(decide(service, pool, arrival(inOrder.getFirst())))
@@ -755,7 +755,7 @@ class AdmissionServiceIT {
 
         assertThat(attempts)
                 .map(it ->
-                        ((AdmissionResult.Admitted) ((Attempt.Decided) it).result())
+                        ((AdmissionResult.Admitted) ((AdmissionAttempt.Decided) it).result())
                                 .admission()
                                 .arrivedAt())
                 .containsExactly(now, now.plus(1, ChronoUnit.MICROS));
@@ -828,7 +828,7 @@ class AdmissionServiceIT {
 
     @Test
     void a_pool_closed_during_a_rush_keeps_its_admissions_and_returns_the_rest() {
-        var pool = open(withQueue(1_000));
+        var pool = open(withWaitlist(1_000));
         var closing = new AtomicBoolean();
 
         var told =
@@ -854,7 +854,7 @@ class AdmissionServiceIT {
 
     @Test
     void a_queue_is_served_to_its_end_after_a_crash_in_between() {
-        var pool = open(withQueue(1));
+        var pool = open(withWaitlist(1));
         int waiting = PoolScripts.CHUNK + 20;
         enterInBatches(pool, people(1 + waiting));
 
@@ -867,7 +867,7 @@ class AdmissionServiceIT {
 
     @Test
     void an_admission_from_before_the_closing_counts_though_it_is_stored_later() {
-        var pool = open(withQueue(1));
+        var pool = open(withWaitlist(1));
         enter(pool, people(3));
         rows.resize(pool, 1);
         scripts.update(rows.find(pool).orElseThrow());
@@ -894,7 +894,7 @@ class AdmissionServiceIT {
 
     @Test
     void a_pool_lost_by_redis_during_a_rush_is_rebuilt_from_postgresql() {
-        var pool = open(withQueue(400));
+        var pool = open(withWaitlist(400));
         var lost = new AtomicBoolean();
         var crowd = people(1_500);
 
@@ -994,8 +994,8 @@ class AdmissionServiceIT {
 
     @Test
     void old_counters_of_a_settled_pool_are_deleted_and_their_totals_stay() {
-        var settled = open(withQueue(1));
-        var running = open(withQueue(1));
+        var settled = open(withWaitlist(1));
+        var running = open(withWaitlist(1));
         jdbc.sql("update pool set state = 'SETTLED' where pool_id = ?").param(settled).update();
         var now = TestClock.now();
         for (var pool : List.of(settled, running)) {
@@ -1003,7 +1003,7 @@ class AdmissionServiceIT {
                     pool,
                     Stream.of(92, 91, 89)
                             .map(days ->
-                                    new SecondCount(
+                                    new CountPerSecond(
                                             now.minus(Duration.ofDays(days)), "requests", days))
                             .toList());
         }
@@ -1017,7 +1017,7 @@ class AdmissionServiceIT {
 
     @Test
     void arrivals_are_counted_by_result_for_each_second() {
-        var pool = open(withQueue(10));
+        var pool = open(withWaitlist(10));
         var admitted = admissions(enter(pool, people(10)));
         enter(pool, people(5));
         enter(pool, admitted.stream().map(Admission::person).toList());
@@ -1063,7 +1063,7 @@ class AdmissionServiceIT {
 
     @Test
     void a_second_request_during_the_first_is_counted_as_one_duplicate() {
-        var pool = open(withQueue(100));
+        var pool = open(withWaitlist(100));
         var people = people(300);
         var clicks = Stream.concat(people.stream(), people.stream()).toList();
 
@@ -1164,7 +1164,7 @@ class AdmissionServiceIT {
     @Test
     @Tag("nightly")
     void idle_pools_cost_little() {
-        var idle = Stream.generate(() -> open(withQueue(10))).limit(20).toList();
+        var idle = Stream.generate(() -> open(withWaitlist(10))).limit(20).toList();
         idle.forEach(pool -> enterInBatches(pool, people(12)));
         // Redis keeps the counters of the last seconds.
         TestClock.RUNNING.advance(Duration.ofSeconds(10));
@@ -1186,7 +1186,7 @@ class AdmissionServiceIT {
 
     @Test
     void many_pools_are_found_at_once() {
-        var all = Stream.generate(() -> open(withQueue(2))).limit(5).toList();
+        var all = Stream.generate(() -> open(withWaitlist(2))).limit(5).toList();
         enter(all.get(1), people(3));
         pools.pause(all.get(2), "to look at it");
         enter(all.get(3), people(1));
@@ -1299,7 +1299,7 @@ class AdmissionServiceIT {
                 .gather(Gatherers.windowFixed(100))
                 .forEach(batch ->
                         assertThat(service.attempt(pool, batch))
-                                .hasOnlyElementsOfType(Attempt.Decided.class));
+                                .hasOnlyElementsOfType(AdmissionAttempt.Decided.class));
     }
 
     private static AdmissionResult.Waiting waitingAt(long position, boolean again) {

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.firstcome.admission.AdmissionService;
-import com.winemall.firstcome.admission.Statistics;
+import com.winemall.firstcome.admission.StatisticsRecorder;
 import com.winemall.firstcome.pool.Admission;
 import com.winemall.firstcome.pool.AdmissionResult;
 import com.winemall.firstcome.pool.PoolState;
@@ -43,7 +43,7 @@ class AdvancedClockIT {
     @Autowired private Pools pools;
     @Autowired private PoolScripts scripts;
     @Autowired private Watermarks watermarks;
-    @Autowired private Statistics statistics;
+    @Autowired private StatisticsRecorder statistics;
 
     private final UUID pool = UUID.randomUUID();
     private final Instant opening = TestClock.now().plus(DAY);

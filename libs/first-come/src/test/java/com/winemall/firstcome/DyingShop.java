@@ -7,7 +7,7 @@ import com.winemall.firstcome.pool.Admission;
 import com.winemall.firstcome.pool.AdmissionResult;
 import com.winemall.firstcome.pool.FirstComeLimits;
 import com.winemall.firstcome.pool.PoolOwner;
-import com.winemall.firstcome.pool.QueuePosition;
+import com.winemall.firstcome.pool.WaitlistPosition;
 import com.winemall.starter.database.commit.AfterCommit;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -113,7 +113,7 @@ class DyingShop {
         }
 
         @Override
-        public void joined(List<QueuePosition> people) {
+        public void joined(List<WaitlistPosition> people) {
             shop.joined(people);
         }
 
@@ -128,7 +128,7 @@ class DyingShop {
         }
 
         @Override
-        public void moved(List<QueuePosition> head, Instant at) {
+        public void moved(List<WaitlistPosition> head, Instant at) {
             shop.moved(head, at);
         }
 

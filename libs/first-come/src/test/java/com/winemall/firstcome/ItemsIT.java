@@ -11,7 +11,7 @@ import static org.awaitility.Awaitility.await;
 import com.winemall.firstcome.admission.AdmissionService;
 import com.winemall.firstcome.admission.Admissions;
 import com.winemall.firstcome.admission.EntryWriter;
-import com.winemall.firstcome.admission.Statistics;
+import com.winemall.firstcome.admission.StatisticsRecorder;
 import com.winemall.firstcome.pool.Admission;
 import com.winemall.firstcome.pool.AdmissionResult;
 import com.winemall.firstcome.pool.AdmissionResult.Admitted;
@@ -62,7 +62,7 @@ class ItemsIT {
     @Autowired private PoolScripts scripts;
     @Autowired private PoolReconciler reconciler;
     @Autowired private EntryWriter writer;
-    @Autowired private Statistics statistics;
+    @Autowired private StatisticsRecorder statistics;
     @Autowired private TestShop.Owner owner;
     @Autowired private TransactionOperations transaction;
     @Autowired private JdbcClient jdbc;

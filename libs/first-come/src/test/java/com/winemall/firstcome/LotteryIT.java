@@ -7,11 +7,11 @@ import static org.awaitility.Awaitility.await;
 
 import com.winemall.firstcome.admission.AdmissionService;
 import com.winemall.firstcome.admission.Admissions;
-import com.winemall.firstcome.admission.Departures;
+import com.winemall.firstcome.admission.AccountDeletions;
 import com.winemall.firstcome.pool.Admission;
 import com.winemall.firstcome.pool.AdmissionResult;
 import com.winemall.firstcome.pool.Arrival;
-import com.winemall.firstcome.pool.Attempt;
+import com.winemall.firstcome.pool.AdmissionAttempt;
 import com.winemall.firstcome.pool.Lot;
 import com.winemall.firstcome.pool.PoolTerms;
 import com.winemall.firstcome.pool.Wave;
@@ -56,7 +56,7 @@ class LotteryIT {
     @Autowired private Lotteries lotteries;
     @Autowired private Lots lots;
     @Autowired private Watermarks watermarks;
-    @Autowired private Departures departures;
+    @Autowired private AccountDeletions departures;
     @Autowired private TestShop.Owner owner;
     @Autowired private TransactionOperations transaction;
     @Autowired private JdbcClient jdbc;
@@ -152,8 +152,8 @@ class LotteryIT {
 
         assertThat(attempt(UUID.randomUUID(), TestClock.now()))
                 .isInstanceOfSatisfying(
-                        Attempt.Again.class,
-                        it -> assertThat(it.waitsFor()).isEqualTo(Attempt.Wait.DRAW));
+                        AdmissionAttempt.Again.class,
+                        it -> assertThat(it.waitsFor()).isEqualTo(AdmissionAttempt.Wait.DRAW));
         var delayed = withLots(10);
         catchUp();
 
@@ -274,7 +274,7 @@ class LotteryIT {
     private List<UUID> withLots(int count) {
         var people = TestPools.people(count);
         assertThat(service.attempt(pool, people.stream().map(it -> arrival(it, inTime)).toList()))
-                .allMatch(it -> it instanceof Attempt.Decided(AdmissionResult.InLottery _));
+                .allMatch(it -> it instanceof AdmissionAttempt.Decided(AdmissionResult.InLottery _));
         return people.stream().sorted(byLot()).toList();
     }
 
@@ -292,11 +292,11 @@ class LotteryIT {
                 await().atMost(TIMEOUT)
                         .until(
                                 () -> attempt(person, TestClock.now()),
-                                Attempt.Decided.class::isInstance);
-        return ((Attempt.Decided) last).result();
+                                AdmissionAttempt.Decided.class::isInstance);
+        return ((AdmissionAttempt.Decided) last).result();
     }
 
-    private Attempt attempt(UUID person, Instant at) {
+    private AdmissionAttempt attempt(UUID person, Instant at) {
         return service.attempt(pool, List.of(arrival(person, at))).getFirst();
     }
 

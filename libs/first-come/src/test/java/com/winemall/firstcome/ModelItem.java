@@ -15,7 +15,7 @@ final class ModelItem {
 
     final int position;
     final int perPerson;
-    private final boolean hasQueue;
+    private final boolean hasWaitlist;
     private final Map<UUID, Stand> stands = new HashMap<>();
     private final List<UUID> line = new ArrayList<>();
     private final Map<Long, AdmissionState> ended = new HashMap<>();
@@ -34,13 +34,13 @@ final class ModelItem {
     long withdrawn;
     private final AtomicLong tickets;
 
-    ModelItem(int position, long quantity, int perPerson, boolean hasQueue, AtomicLong tickets) {
+    ModelItem(int position, long quantity, int perPerson, boolean hasWaitlist, AtomicLong tickets) {
         this.position = position;
         this.tickets = tickets;
         this.quantity = quantity;
         this.free = quantity;
         this.perPerson = perPerson;
-        this.hasQueue = hasQueue;
+        this.hasWaitlist = hasWaitlist;
     }
 
     long waiting() {
@@ -87,7 +87,7 @@ final class ModelItem {
     }
 
     boolean letsWait(Asked asked) {
-        return hasQueue && !state.equals("CLOSED") && !isTooMuch(asked.least());
+        return hasWaitlist && !state.equals("CLOSED") && !isTooMuch(asked.least());
     }
 
     int positionOf(UUID person) {

@@ -19,8 +19,8 @@ final class ModelPool {
     int minimum;
     private final AtomicLong tickets = new AtomicLong();
 
-    void add(long quantity, int perPerson, boolean hasQueue) {
-        items.add(new ModelItem(items.size(), quantity, perPerson, hasQueue, tickets));
+    void add(long quantity, int perPerson, boolean hasWaitlist) {
+        items.add(new ModelItem(items.size(), quantity, perPerson, hasWaitlist, tickets));
     }
 
     /// @param wanted the units for each item; 0 for none

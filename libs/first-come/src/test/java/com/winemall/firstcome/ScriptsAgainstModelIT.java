@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.winemall.firstcome.pool.Admission;
 import com.winemall.firstcome.pool.AdmissionState;
 import com.winemall.firstcome.pool.Arrival;
-import com.winemall.firstcome.pool.Entry;
-import com.winemall.firstcome.pool.Entry.Change;
-import com.winemall.firstcome.pool.Entry.Changed;
+import com.winemall.firstcome.pool.StreamEntry;
+import com.winemall.firstcome.pool.StreamEntry.Change;
+import com.winemall.firstcome.pool.StreamEntry.Changed;
 import com.winemall.firstcome.pool.FirstComeLimits;
 import com.winemall.firstcome.pool.ItemRow;
 import com.winemall.firstcome.pool.Lottery;
@@ -87,12 +87,12 @@ class ScriptsAgainstModelIT {
         private final String name;
         private final Random random;
         private final UUID poolId = UUID.randomUUID();
-        private final boolean hasQueue;
+        private final boolean hasWaitlist;
         private final int perPerson;
         private final List<UUID> people = TestPools.people(12);
         private final ModelPool model = new ModelPool();
         private final Map<Long, Admission> admitted = new HashMap<>();
-        private final List<Entry> unwritten = new ArrayList<>();
+        private final List<StreamEntry> unwritten = new ArrayList<>();
         private final List<String> calls = new ArrayList<>();
 
         /// The units by which the pool has shrunk, which admissions may have had already.
@@ -101,10 +101,10 @@ class ScriptsAgainstModelIT {
         private Game(int seed) {
             this.name = "seed " + seed;
             this.random = new Random(seed);
-            this.hasQueue = random.nextBoolean();
+            this.hasWaitlist = random.nextBoolean();
             this.perPerson = 1 + random.nextInt(3);
             for (int i = 0; i < (seed < GAMES_WITH_ONE_ITEM ? 1 : 3); i++) {
-                model.add(random.nextInt(12), perPerson, hasQueue);
+                model.add(random.nextInt(12), perPerson, hasWaitlist);
             }
             model.minimum = seed % 3 == 1 ? 2 + seed % 4 : 0;
             scripts.rebuild(row(), 0, 0, Instant.EPOCH);
@@ -238,11 +238,11 @@ class ScriptsAgainstModelIT {
             var person = anybody();
             note("leave " + people.indexOf(person));
             Integer only = random.nextBoolean() ? null : random.nextInt(model.items.size());
-            var queues =
+            var waitlists =
                     model.items.stream()
                             .filter(it -> it.waits(person) && (only == null || only == it.position))
                             .toList();
-            boolean waits = !queues.isEmpty();
+            boolean waits = !waitlists.isEmpty();
 
             var reply = scripts.leave(poolId, person, person.toString(), only);
 
@@ -250,13 +250,13 @@ class ScriptsAgainstModelIT {
             if (waits) {
                 var entries = reply.entries(1);
                 assertThat(entries.getFirst().changes())
-                        .hasSameSizeAs(queues)
+                        .hasSameSizeAs(waitlists)
                         .extracting(Changed::change)
                         .containsOnly(Change.LEFT);
                 unwritten.add(entries.getFirst());
                 assertServed(
                         entries.subList(1, entries.size()),
-                        queues.stream().flatMap(it -> it.leave(person).stream()).toList());
+                        waitlists.stream().flatMap(it -> it.leave(person).stream()).toList());
             }
         }
 
@@ -281,7 +281,7 @@ class ScriptsAgainstModelIT {
                 assertThat(entries)
                         .as(this::story)
                         .singleElement()
-                        .isInstanceOf(Entry.Closing.class);
+                        .isInstanceOf(StreamEntry.Closing.class);
                 unwritten.addAll(entries);
             } else {
                 assertServed(entries, served);
@@ -311,11 +311,11 @@ class ScriptsAgainstModelIT {
             }
         }
 
-        private static Stream<Changed> changes(List<Entry> entries) {
+        private static Stream<Changed> changes(List<StreamEntry> entries) {
             return entries.stream().flatMap(it -> it.changes().stream());
         }
 
-        private void assertServed(List<Entry> entries, List<Long> expected) {
+        private void assertServed(List<StreamEntry> entries, List<Long> expected) {
             entries.forEach(this::note);
             assertThat(
                             entries.stream()
@@ -356,7 +356,7 @@ class ScriptsAgainstModelIT {
             }
         }
 
-        private void note(Entry entry) {
+        private void note(StreamEntry entry) {
             unwritten.add(entry);
             entry.changes().stream()
                     .filter(it -> it.units() > 0)
@@ -370,7 +370,7 @@ class ScriptsAgainstModelIT {
         private String story() {
             return name
                     + ", line "
-                    + hasQueue
+                    + hasWaitlist
                     + ", per person "
                     + perPerson
                     + ": "
@@ -395,7 +395,7 @@ class ScriptsAgainstModelIT {
                                             perPerson,
                                             PoolState.valueOf(it.state)))
                             .toList(),
-                    hasQueue,
+                    hasWaitlist,
                     0,
                     Instant.EPOCH,
                     null,

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 import com.winemall.firstcome.admission.AdmissionService;
 import com.winemall.firstcome.pool.AdmissionResult;
 import com.winemall.firstcome.pool.Arrival;
-import com.winemall.firstcome.pool.Attempt;
+import com.winemall.firstcome.pool.AdmissionAttempt;
 import com.winemall.firstcome.pool.Lottery;
 import com.winemall.firstcome.pool.PoolTerms;
 import com.winemall.firstcome.pool.Wave;
@@ -32,7 +32,7 @@ final class TestPools {
                 UUID.randomUUID(), quantity, 1, false, 0, TestClock.now().minusSeconds(60), null);
     }
 
-    static PoolTerms withQueue(long quantity) {
+    static PoolTerms withWaitlist(long quantity) {
         var terms = terms(quantity);
         return new PoolTerms(
                 terms.poolId(), quantity, 1, true, 0, terms.opensAt(), terms.closesAt());
@@ -76,14 +76,14 @@ final class TestPools {
     static AdmissionResult decide(AdmissionService service, UUID pool, Arrival arrival) {
         long patienceMillis = 2_000;
         var attempt = service.attempt(pool, List.of(arrival)).getFirst();
-        while (attempt instanceof Attempt.Again(var after, var waitsFor) && patienceMillis > 0) {
+        while (attempt instanceof AdmissionAttempt.Again(var after, var waitsFor) && patienceMillis > 0) {
             LockSupport.parkNanos(after.toNanos());
-            patienceMillis -= waitsFor == Attempt.Wait.TURN ? after.toMillis() : 0;
+            patienceMillis -= waitsFor == AdmissionAttempt.Wait.TURN ? after.toMillis() : 0;
             attempt =
                     service.attempt(pool, List.of(arrival.withReference(UUID.randomUUID())))
                             .getFirst();
         }
-        return attempt instanceof Attempt.Decided(var result)
+        return attempt instanceof AdmissionAttempt.Decided(var result)
                 ? result
                 : new AdmissionResult.NotReady();
     }

@@ -3,7 +3,7 @@ package com.winemall.firstcome;
 import com.winemall.firstcome.pool.Admission;
 import com.winemall.firstcome.pool.FirstComeLimits;
 import com.winemall.firstcome.pool.PoolOwner;
-import com.winemall.firstcome.pool.QueuePosition;
+import com.winemall.firstcome.pool.WaitlistPosition;
 import com.winemall.starter.database.jdbc.SqlArrays;
 import com.winemall.test.RunningClock;
 import java.time.Duration;
@@ -85,7 +85,7 @@ class TestShop {
         }
 
         @Override
-        public void joined(List<QueuePosition> people) {}
+        public void joined(List<WaitlistPosition> people) {}
 
         @Override
         public void left(List<Admission> places) {}
@@ -96,8 +96,8 @@ class TestShop {
         }
 
         @Override
-        public void moved(List<QueuePosition> head, Instant at) {
-            heads.put(head.getFirst().poolId(), head.stream().map(QueuePosition::person).toList());
+        public void moved(List<WaitlistPosition> head, Instant at) {
+            heads.put(head.getFirst().poolId(), head.stream().map(WaitlistPosition::person).toList());
         }
 
         @Override

@@ -52,7 +52,7 @@ final class Cells {
             heapBytes += REFERENCE_BYTES;
         }
         cells.set(column, shared(text));
-        if (heapBytes > HEAP_BYTES_MAX || rows.size() > Sheets.ROWS_MAX) {
+        if (heapBytes > HEAP_BYTES_MAX || rows.size() > SpreadsheetReader.ROWS_MAX) {
             throw FileFault.TOO_LARGE.problem();
         }
     }
@@ -61,10 +61,10 @@ final class Cells {
         return rows.isEmpty();
     }
 
-    List<Sheets.Row> rows() {
+    List<SpreadsheetReader.Row> rows() {
         return rows.entrySet().stream()
                 .map(it ->
-                        new Sheets.Row(
+                        new SpreadsheetReader.Row(
                                 it.getKey() + 1, Collections.unmodifiableList(it.getValue())))
                 .toList();
     }

@@ -20,7 +20,7 @@ import org.springframework.stereotype.Component;
 ///         ImportField.required("email", "Email address", "이메일"),
 ///         ImportField.optional("name", "Full name", "이름"));
 ///
-/// var file = choices.read(LAYOUT, Sheets.read(body), choice);
+/// var file = choices.read(LAYOUT, SpreadsheetReader.read(body), choice);
 /// file.rows().forEach(row -> add(row.number(), row.get("email"), row.get("name")));
 /// choices.remember(file);
 /// ```
@@ -38,13 +38,13 @@ public class ColumnChoices {
     /// Shows how a file would be read, even if a required field has no column. It changes nothing.
     ///
     /// @throws ProblemException `INVALID_REQUEST` if the choice does not fit the file
-    public FilePreview preview(ImportLayout layout, List<Sheets.Row> rows, ColumnChoice choice) {
+    public FilePreview preview(ImportLayout layout, List<SpreadsheetReader.Row> rows, ColumnChoice choice) {
         return FilePreview.of(map(layout, rows, choice), ColumnMapping.top(rows));
     }
 
     /// @throws ProblemException `INVALID_REQUEST` if the choice does not fit the file, a required
     ///   field has no column, or letters of a chosen cell are lost
-    public MappedFile read(ImportLayout layout, List<Sheets.Row> rows, ColumnChoice choice) {
+    public MappedFile read(ImportLayout layout, List<SpreadsheetReader.Row> rows, ColumnChoice choice) {
         return map(layout, rows, choice).checked();
     }
 
@@ -68,7 +68,7 @@ public class ColumnChoices {
                 .update();
     }
 
-    private MappedFile map(ImportLayout layout, List<Sheets.Row> rows, ColumnChoice choice) {
+    private MappedFile map(ImportLayout layout, List<SpreadsheetReader.Row> rows, ColumnChoice choice) {
         Map<String, String> remembered = new HashMap<>();
         jdbc.sql(
                         "select titles_hash, columns from column_choice where layout = :layout and titles_hash = any(:titles)")

@@ -51,7 +51,7 @@ final class ColumnGuesses {
 
     /// Returns the first of the rows in which the most fields have a known title. If no title is
     /// known, it returns the first row that spans the table, unless that row has values.
-    Sheets.Row titles(List<Sheets.Row> top) {
+    SpreadsheetReader.Row titles(List<SpreadsheetReader.Row> top) {
         var best = TitledSheet.NO_TITLES;
         long most = 0;
         for (var row : top) {
@@ -74,7 +74,7 @@ final class ColumnGuesses {
     }
 
     /// A cell counts for one field only, and `750ml` is a value although `ml` is a title.
-    private long knownFields(Sheets.Row row) {
+    private long knownFields(SpreadsheetReader.Row row) {
         return row.cells().stream()
                 .filter(it -> !MEASURE.matcher(it).matches())
                 .flatMap(it -> fieldTitled(it).stream())
@@ -90,16 +90,16 @@ final class ColumnGuesses {
                 .findFirst();
     }
 
-    private static boolean hasOnlyWords(Sheets.Row row) {
+    private static boolean hasOnlyWords(SpreadsheetReader.Row row) {
         return row.cells().stream().noneMatch(VALUE.asMatchPredicate());
     }
 
-    private static boolean spansTable(Sheets.Row row, List<Sheets.Row> top) {
+    private static boolean spansTable(SpreadsheetReader.Row row, List<SpreadsheetReader.Row> top) {
         return filledCells(row) * 2
                 > top.stream().mapToLong(ColumnGuesses::filledCells).max().orElse(0);
     }
 
-    private static long filledCells(Sheets.Row row) {
+    private static long filledCells(SpreadsheetReader.Row row) {
         return row.cells().stream().filter(it -> !it.isEmpty()).count();
     }
 

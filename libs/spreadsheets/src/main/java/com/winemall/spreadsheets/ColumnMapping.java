@@ -12,14 +12,14 @@ public final class ColumnMapping {
     private ColumnMapping() {}
 
     /// Reads a file as [ColumnChoices#read] does when no choice is remembered.
-    public static MappedFile read(ImportLayout layout, List<Sheets.Row> rows, ColumnChoice choice) {
+    public static MappedFile read(ImportLayout layout, List<SpreadsheetReader.Row> rows, ColumnChoice choice) {
         return map(layout, rows, choice, Map.of()).checked();
     }
 
     /// @param remembered earlier choices of columns, by the fingerprint of their titles
     static MappedFile map(
             ImportLayout layout,
-            List<Sheets.Row> rows,
+            List<SpreadsheetReader.Row> rows,
             ColumnChoice choice,
             Map<String, String> remembered) {
         var guesses = new ColumnGuesses(layout);
@@ -49,11 +49,11 @@ public final class ColumnMapping {
         return new MappedFile(layout, sheet, columns, MappedFile.Origin.REMEMBERED);
     }
 
-    static List<Sheets.Row> top(List<Sheets.Row> rows) {
+    static List<SpreadsheetReader.Row> top(List<SpreadsheetReader.Row> rows) {
         return rows.subList(0, Math.min(rows.size(), TitledSheet.TOP_ROWS));
     }
 
-    private static Sheets.Row row(List<Sheets.Row> rows, int number) {
+    private static SpreadsheetReader.Row row(List<SpreadsheetReader.Row> rows, int number) {
         return Stream.concat(Stream.of(TitledSheet.NO_TITLES), rows.stream())
                 .filter(it -> it.number() == number)
                 .findFirst()

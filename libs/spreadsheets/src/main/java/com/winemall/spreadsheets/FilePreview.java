@@ -21,7 +21,7 @@ public record FilePreview(
     private static final int EXAMPLES = 3;
     private static final int EXAMPLE_LENGTH_MAX = 60;
 
-    static FilePreview of(MappedFile file, List<Sheets.Row> top) {
+    static FilePreview of(MappedFile file, List<SpreadsheetReader.Row> top) {
         var sheet = file.sheet();
         return new FilePreview(
                 sheet.titles().number(),

@@ -132,9 +132,9 @@ public final class MappedFile {
     /// A row below the titles.
     public final class Row {
 
-        private final Sheets.Row cells;
+        private final SpreadsheetReader.Row cells;
 
-        private Row(Sheets.Row cells) {
+        private Row(SpreadsheetReader.Row cells) {
             this.cells = cells;
         }
 

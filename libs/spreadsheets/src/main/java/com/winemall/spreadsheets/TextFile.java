@@ -36,7 +36,7 @@ final class TextFile {
 
     private TextFile() {}
 
-    static List<Sheets.Row> read(byte[] file) throws IOException {
+    static List<SpreadsheetReader.Row> read(byte[] file) throws IOException {
         var encoding = Encodings.of(file);
         var start = new String(file, 0, Math.min(file.length, SAMPLE_BYTES), encoding);
         var sample = start.replace("\uFEFF", "");
@@ -62,7 +62,7 @@ final class TextFile {
         }
     }
 
-    private static List<Sheets.Row> rows(Reader text, char separator) {
+    private static List<SpreadsheetReader.Row> rows(Reader text, char separator) {
         var cells = new Cells();
         int row = 0;
         try (var lines =

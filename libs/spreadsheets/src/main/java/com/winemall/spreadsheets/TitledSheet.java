@@ -11,16 +11,16 @@ import java.util.stream.Stream;
 ///
 /// @param titles has the number 0 and no cells if the file has no titles
 /// @param width the number of columns
-record TitledSheet(Sheets.Row titles, List<Sheets.Row> body, int width) {
+record TitledSheet(SpreadsheetReader.Row titles, List<SpreadsheetReader.Row> body, int width) {
 
     /// The titles are looked for in this many rows, because a heading may stand above them.
     static final int TOP_ROWS = 30;
 
     private static final int SAMPLE_MAX = 100;
 
-    static final Sheets.Row NO_TITLES = new Sheets.Row(0, List.of());
+    static final SpreadsheetReader.Row NO_TITLES = new SpreadsheetReader.Row(0, List.of());
 
-    static TitledSheet of(List<Sheets.Row> rows, Sheets.Row titles) {
+    static TitledSheet of(List<SpreadsheetReader.Row> rows, SpreadsheetReader.Row titles) {
         var body = rows.stream().filter(it -> it.number() > titles.number()).toList();
         int width = body.stream().mapToInt(it -> it.cells().size()).max().orElse(0);
         return new TitledSheet(titles, body, Math.max(width, titles.cells().size()));
@@ -49,7 +49,7 @@ record TitledSheet(Sheets.Row titles, List<Sheets.Row> body, int width) {
     }
 
     /// Returns a key that is equal for rows with the same titles in the same order.
-    static String fingerprint(Sheets.Row titles) {
+    static String fingerprint(SpreadsheetReader.Row titles) {
         return HexFormat.of()
                 .formatHex(Sha256.of(String.join("\t", titles.cells()).toLowerCase(Locale.ROOT)));
     }

@@ -43,7 +43,7 @@ final class XlsFile implements HSSFListener {
 
     private XlsFile() {}
 
-    static List<Sheets.Row> read(byte[] file) throws IOException {
+    static List<SpreadsheetReader.Row> read(byte[] file) throws IOException {
         if (file.length > BYTES_MAX) {
             throw FileFault.TOO_LARGE.problem();
         }

@@ -43,7 +43,7 @@ final class XlsxFile {
 
     private XlsxFile() {}
 
-    static List<Sheets.Row> read(byte[] file) throws IOException {
+    static List<SpreadsheetReader.Row> read(byte[] file) throws IOException {
         var channel = new SeekableInMemoryByteChannel(file);
         try (var parts =
                 new LimitedParts(ZipFile.builder().setSeekableByteChannel(channel).get())) {
@@ -58,7 +58,7 @@ final class XlsxFile {
         }
     }
 
-    private static List<Sheets.Row> firstSheet(OPCPackage workbook, LimitedParts parts)
+    private static List<SpreadsheetReader.Row> firstSheet(OPCPackage workbook, LimitedParts parts)
             throws IOException, OpenXML4JException, SAXException, ParserConfigurationException {
         var reader = new XSSFReader(workbook);
         var styles = reader.getStylesTable();

@@ -54,7 +54,7 @@ class ColumnMappingTest {
 
     @Test
     void a_choice_wins_over_a_remembered_one_which_wins_over_a_guess() {
-        var rows = Sheets.read("Spring list\nemail,Qty,A,B\nkim@example.com,1,2,3".getBytes(UTF_8));
+        var rows = SpreadsheetReader.read("Spring list\nemail,Qty,A,B\nkim@example.com,1,2,3".getBytes(UTF_8));
         var remembered =
                 Map.of(TitledSheet.fingerprint(rows.get(1)), "email:1,bottles:3,removedField:2");
 
@@ -100,7 +100,7 @@ class ColumnMappingTest {
         assertThat(
                         ColumnMapping.read(
                                         LIST.checkingLostLettersByRow(),
-                                        Sheets.read(text.getBytes(UTF_8)),
+                                        SpreadsheetReader.read(text.getBytes(UTF_8)),
                                         note)
                                 .rows()
                                 .getFirst()
@@ -109,6 +109,6 @@ class ColumnMappingTest {
     }
 
     private static MappedFile read(String text, ColumnChoice choice) {
-        return ColumnMapping.read(LIST, Sheets.read(text.getBytes(UTF_8)), choice);
+        return ColumnMapping.read(LIST, SpreadsheetReader.read(text.getBytes(UTF_8)), choice);
     }
 }

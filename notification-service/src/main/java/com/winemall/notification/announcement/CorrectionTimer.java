@@ -125,14 +125,14 @@ public class CorrectionTimer {
         if (clock.instant()
                 .isBefore(Objects.requireNonNullElse(sale.opensToAllAt(), sale.opensAt()))) {
             var wine = sale.titleWith(last.content().wines());
-            var calledOff =
+            var cancellation =
                     new NoticeMail.Announcement(
-                            TEXTS.inAllLanguages("called-off.subject", wine),
-                            TEXTS.inAllLanguages("called-off.message", wine),
+                            TEXTS.inAllLanguages("cancelled.subject", wine),
+                            TEXTS.inAllLanguages("cancelled.message", wine),
                             List.of(),
                             null,
                             false);
-            write(sale.id() + "/correction/end", calledOff, announced.told(last).stream());
+            write(sale.id() + "/correction/end", cancellation, announced.told(last).stream());
         }
         announced.forget(sale.id());
     }

@@ -33,7 +33,7 @@ public sealed interface OfferMail extends MailContent {
     /// @param message the merchant's words; absent if a release was closed or deleted before it
     ///   opened
     /// @param othersStay true if only this wine of an offer was called off
-    record SaleCalledOff(
+    record SaleCancelled(
             String name, @Nullable String message, @Nullable LocalizedText wine, boolean othersStay)
             implements AboutOffer {}
 
@@ -163,5 +163,5 @@ public sealed interface OfferMail extends MailContent {
 
     record BallotEntryReadmitted(String name, String path) implements OfferMail {}
 
-    record WishNotGranted(String name, @Nullable LocalizedText wine) implements AboutOffer {}
+    record RequestNotGranted(String name, @Nullable LocalizedText wine) implements AboutOffer {}
 }

@@ -94,7 +94,7 @@ record ReminderPlan(SaleLookup release, Duration timeToSend, Instant now) {
     /// Returns whether a customer may be told that the release, which has ended, is called off.
     /// That mail says that orders are refunded. Closing a release leaves its orders as they are, so
     /// it is not told to customers who could already enter.
-    boolean isCalledOffFor(Interested customer) {
+    boolean isCancelledFor(Interested customer) {
         var earliest = release.openingFor(customer.grade(), customer.groups(), Instant.MIN);
         return release.calledOff() != null || now.isBefore(earliest.at());
     }

@@ -119,9 +119,9 @@ public class ReminderTimer {
             return;
         }
         var lastOpening = release.map(SaleLookup::lastOpening).orElse(watched.lastOpening());
-        var calledOff =
+        var cancellation =
                 clock.instant().isBefore(lastOpening)
-                        ? new OfferMail.SaleCalledOff(
+                        ? new OfferMail.SaleCancelled(
                                 watched.name(),
                                 release.map(SaleLookup::calledOff).orElse(null),
                                 watched.wines().size() > 1
@@ -137,8 +137,8 @@ public class ReminderTimer {
             var written = reminders.written(watched.id());
             unsentMails.deleteWaiting(
                     written.stream().filter(Written::waiting).map(Written::id).toList());
-            if (calledOff != null) {
-                tell(watched, plan, calledOff, reached(written));
+            if (cancellation != null) {
+                tell(watched, plan, cancellation, reached(written));
             }
             reminders.forget(watched.id());
         });
@@ -152,19 +152,19 @@ public class ReminderTimer {
     private void tell(
             Watched release,
             Optional<ReminderPlan> plan,
-            MailContent calledOff,
+            MailContent cancellation,
             Set<CustomerId> reached) {
         mails.write(
                 reminders.interested(release.id(), release.wines()).stream()
                         .filter(it -> it.requested() || reached.contains(it.id()))
-                        .filter(it -> plan.isEmpty() || plan.get().isCalledOffFor(it))
+                        .filter(it -> plan.isEmpty() || plan.get().isCancelledFor(it))
                         .map(it ->
                                 new Mail(
                                         mails.newId(),
                                         release.id() + "/queue/0",
                                         null,
                                         new Addressee.Customer(it.id()),
-                                        calledOff))
+                                        cancellation))
                         .toList());
     }
 

@@ -166,9 +166,9 @@ class ReminderPlanTest {
     void a_release_that_is_closed_after_its_first_tier_is_not_called_off_for_that_tier() {
         var release = release(new Opening(Grade.VIP, null, NOON, false), forAll(minutes(60)));
 
-        assertThat(at(-1, release).isCalledOffFor(VIP)).isTrue();
-        assertThat(at(30, release).isCalledOffFor(VIP)).isFalse();
-        assertThat(at(30, release).isCalledOffFor(KIM)).isTrue();
+        assertThat(at(-1, release).isCancelledFor(VIP)).isTrue();
+        assertThat(at(30, release).isCancelledFor(VIP)).isFalse();
+        assertThat(at(30, release).isCancelledFor(KIM)).isTrue();
     }
 
     @Test

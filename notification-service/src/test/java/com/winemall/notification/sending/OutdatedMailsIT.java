@@ -39,11 +39,11 @@ class OutdatedMailsIT {
     private final Mail joined = joined("noon/queue/7", customer);
     private final Mail closed =
             mail("noon/queue/7", customer, new OfferMail.QueueClosed("Noon", false, null));
-    private final Mail calledOff =
+    private final Mail cancellation =
             mail(
                     "noon/queue/0",
                     customer,
-                    new OfferMail.SaleCalledOff("Noon", "Corked.", null, false));
+                    new OfferMail.SaleCancelled("Noon", "Corked.", null, false));
     private final Mail ready = ready(SomeMails.ORDER);
     private final Mail collected =
             mail(
@@ -53,7 +53,7 @@ class OutdatedMailsIT {
 
     @Test
     void a_place_that_is_reported_after_the_call_off_is_withdrawn() {
-        database.write(List.of(calledOff));
+        database.write(List.of(cancellation));
         finish(claim(), new SendResult.Sent("1"));
 
         database.write(List.of(joined));
@@ -79,9 +79,9 @@ class OutdatedMailsIT {
                         SomeMails.DUE,
                         null);
         database.write(List.of(joined, closed, mail("noon/queue/8", customer, offer)));
-        database.write(List.of(calledOff));
+        database.write(List.of(cancellation));
 
-        assertThat(claim()).extracting(ClaimedMail::id).containsExactly(calledOff.id());
+        assertThat(claim()).extracting(ClaimedMail::id).containsExactly(cancellation.id());
         assertThat(database.count(MailStatus.WITHDRAWN)).isEqualTo(3);
     }
 
@@ -89,12 +89,12 @@ class OutdatedMailsIT {
     void a_call_off_waits_while_the_place_is_being_sent() {
         database.write(List.of(joined));
         var underWay = claim();
-        database.write(List.of(calledOff));
+        database.write(List.of(cancellation));
         assertThat(claim()).isEmpty();
 
         finish(underWay, new SendResult.Sent("1"));
 
-        assertThat(claim()).extracting(ClaimedMail::id).containsExactly(calledOff.id());
+        assertThat(claim()).extracting(ClaimedMail::id).containsExactly(cancellation.id());
     }
 
     @Test
@@ -135,7 +135,7 @@ class OutdatedMailsIT {
         var otherSale = joined("evening/queue/7", customer);
         var otherCustomer = joined("noon/queue/8", database.customer("en"));
 
-        database.write(List.of(calledOff, otherSale, otherCustomer));
+        database.write(List.of(cancellation, otherSale, otherCustomer));
 
         assertThat(claim()).hasSize(3);
     }

@@ -113,14 +113,14 @@ class AnnouncementMailsTest {
     void the_mails_of_an_allocation_from_france_name_the_price_per_litre() {
         var price = new Amount(9_000);
         var share = new OfferMail.Share(CHABLIS.productId(), CHABLIS.title(), 2, price, 6, 4_500);
-        var wish = new OfferMail.Share(BAROLO.productId(), BAROLO.title(), 0, price, 6, 4_500);
+        var request = new OfferMail.Share(BAROLO.productId(), BAROLO.title(), 0, price, 6, 4_500);
         var end = Instant.EPOCH;
         List<OfferMail> mails =
                 List.of(
                         new OfferMail.AllocationOffered("May", List.of(share), null, end, null),
-                        new OfferMail.AllocationOffered("May", List.of(wish), null, end, null),
+                        new OfferMail.AllocationOffered("May", List.of(request), null, end, null),
                         new OfferMail.AllocationReminder("May", List.of(share), null, end),
-                        new OfferMail.AllocationReminder("May", List.of(share, wish), null, end));
+                        new OfferMail.AllocationReminder("May", List.of(share, request), null, end));
         assertThat(mails).noneMatch(it -> write(it, Language.ENGLISH).text().contains("litre"));
 
         settings =
@@ -325,7 +325,7 @@ class AnnouncementMailsTest {
     void a_wine_that_is_called_off_alone_does_not_end_the_order() {
         var email =
                 write(
-                        new OfferMail.SaleCalledOff("Spring", "Corked.", BAROLO.title(), true),
+                        new OfferMail.SaleCancelled("Spring", "Corked.", BAROLO.title(), true),
                         Language.ENGLISH);
 
         assertThat(email.text()).contains("Barolo", "The other wines").doesNotContain("in full");

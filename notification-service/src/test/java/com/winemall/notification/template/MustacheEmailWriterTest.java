@@ -407,7 +407,7 @@ class MustacheEmailWriterTest {
                 List.of(
                         new OfferMail.AllocationWithdrawn("Spring", null),
                         new OfferMail.BallotLost("Spring", "/events/1", Instant.EPOCH, false, null),
-                        new OfferMail.WishNotGranted("Spring", null));
+                        new OfferMail.RequestNotGranted("Spring", null));
 
         for (MailContent offer : offers) {
             var email = WRITER.write(claimed(offer, recipient(language)));
@@ -962,7 +962,7 @@ class MustacheEmailWriterTest {
 
     @Test
     void a_release_that_is_called_off_has_the_merchants_words() {
-        var facts = new OfferMail.SaleCalledOff("Noon", "The <pallet> fell.", null, false);
+        var facts = new OfferMail.SaleCancelled("Noon", "The <pallet> fell.", null, false);
 
         var english = WRITER.write(claimed(facts, JANE));
 
@@ -1048,7 +1048,7 @@ class MustacheEmailWriterTest {
                                 Instant.EPOCH,
                                 null),
                         new OfferMail.QueueJoined(title.en(), 7, "/orders/" + ORDER, false, title),
-                        new OfferMail.SaleCalledOff("Spring", "Corked.", title, false));
+                        new OfferMail.SaleCancelled("Spring", "Corked.", title, false));
         boolean isKorean = language.equals(Language.KOREAN);
 
         for (var content : contents) {
@@ -1193,7 +1193,7 @@ class MustacheEmailWriterTest {
         var translated = WRITER.write(claimed(canceled(CancelReason.CUSTOMER_REQUEST), reader));
         var withoutSentence = WRITER.write(claimed(canceled(CancelReason.OPERATOR), reader));
         var withoutTemplate =
-                WRITER.write(claimed(new OfferMail.WishNotGranted("Spring", wine), reader));
+                WRITER.write(claimed(new OfferMail.RequestNotGranted("Spring", wine), reader));
 
         assertThat(translated.subject()).isEqualTo("[Test Cellar] Via mendo estas nuligita");
         assertThat(translated.text()).startsWith("Vi petis tion.\n\n-- \nTest Cellar, represented");
@@ -1208,7 +1208,7 @@ class MustacheEmailWriterTest {
         var email =
                 WRITER.write(
                         claimed(
-                                new OfferMail.SaleCalledOff("Red &\nWhite", message, null, false),
+                                new OfferMail.SaleCancelled("Red &\nWhite", message, null, false),
                                 JANE));
 
         assertThat(email.subject()).endsWith("called off: Red & White");

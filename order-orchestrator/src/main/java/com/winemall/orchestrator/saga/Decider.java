@@ -160,7 +160,7 @@ public final class Decider {
                     transition.refused(reply, reason, shortages, null);
             // The coupon was valid when the order joined the queue. The order goes on without it,
             // and the customer decides whether to pay the full price.
-            case CouponRejected _ when saga.isServedFromQueue() -> {
+            case CouponRejected _ when saga.hasWaitedForUnits() -> {
                 transition.stepEnded(pending.step());
                 transition.completed(reply);
             }

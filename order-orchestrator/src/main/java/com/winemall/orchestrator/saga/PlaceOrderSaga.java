@@ -52,7 +52,7 @@ public final class PlaceOrderSaga {
     /// Whether the order has a coupon and may wait for stock. Its coupon is checked first, so that
     /// a wrong coupon is refused at once and not after days of waiting.
     private static boolean mayWaitWithCoupon(OrderPlaced order) {
-        return order.couponCode() != null && order.whenOutOfStock() == WhenOutOfStock.RESERVE;
+        return order.couponCode() != null && order.whenOutOfStock() == WhenOutOfStock.BACKORDER;
     }
 
     /// Stock comes first because it runs out. The coupon comes second because its discount depends
@@ -130,7 +130,7 @@ public final class PlaceOrderSaga {
                 saga.subtotal(),
                 saga.discount(),
                 saga.total(),
-                saga.isServedFromQueue(),
+                saga.hasWaitedForUnits(),
                 Objects.requireNonNull(saga.paymentDueAt()),
                 saga.couponMinimum(),
                 saga.order().saleId(),

@@ -83,13 +83,13 @@ public record Saga(
 
     /// Whether the customer had to wait for the units, either in the product's queue or in the
     /// queue of a sale. The wait in a sale's queue ends before the order is placed.
-    public boolean isServedFromQueue() {
+    public boolean hasWaitedForUnits() {
         return (reservation != null && reservation.fromQueue())
-                || (order.saleId() != null && order.whenOutOfStock() == WhenOutOfStock.RESERVE);
+                || (order.saleId() != null && order.whenOutOfStock() == WhenOutOfStock.BACKORDER);
     }
 
     public Duration paymentWindow() {
-        return isServedFromQueue() ? order.reservationWindow() : order.paymentWindow();
+        return hasWaitedForUnits() ? order.reservationWindow() : order.paymentWindow();
     }
 
     /// The payment deadline if the window begins now.

@@ -12,14 +12,14 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 ///   committing the stock after the payment
 /// @param replyTimeout the wait before a command is sent again; doubles with each attempt
 /// @param replyTimeoutMax the limit of that doubling
-/// @param queuedReplyTimeoutMax the limit while the order waits in a product's queue
+/// @param backorderReplyTimeoutMax the limit while the order waits in a product's queue
 @ConfigurationProperties("winemall.saga")
 public record SagaTimes(
         Duration budget,
         Duration margin,
         Duration replyTimeout,
         Duration replyTimeoutMax,
-        Duration queuedReplyTimeoutMax) {
+        Duration backorderReplyTimeoutMax) {
 
     @ConstructorBinding
     public SagaTimes(@DefaultValue("15s") Duration margin) {
@@ -42,12 +42,12 @@ public record SagaTimes(
     }
 
     /// After this time without a reply, an order in a product's queue counts as stuck.
-    public Duration queuedSilenceMax() {
-        return queuedReplyTimeoutMax.plus(replyTimeoutMax);
+    public Duration backorderSilenceMax() {
+        return backorderReplyTimeoutMax.plus(replyTimeoutMax);
     }
 
-    Duration replyTimeout(int attempts, boolean inQueue) {
-        var max = inQueue ? queuedReplyTimeoutMax : replyTimeoutMax;
+    Duration replyTimeout(int attempts, boolean isBackordered) {
+        var max = isBackordered ? backorderReplyTimeoutMax : replyTimeoutMax;
         int doublings = Math.min(Math.max(attempts - 1, 0), 20);
         var timeout = replyTimeout.multipliedBy(1L << doublings);
         return timeout.compareTo(max) < 0 ? timeout : max;

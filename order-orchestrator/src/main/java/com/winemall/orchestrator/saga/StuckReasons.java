@@ -61,18 +61,18 @@ public class StuckReasons {
         }
         // An order may wait in a product's queue for days, so it only counts as stuck if
         // product-service stops replying.
-        boolean inQueue = saga.state() == SagaState.AWAIT_STOCK;
+        boolean isBackordered = saga.state() == SagaState.AWAIT_STOCK;
         boolean stuck =
-                inQueue
-                        ? now.isAfter(pending.since().plus(times.queuedSilenceMax()))
+                isBackordered
+                        ? now.isAfter(pending.since().plus(times.backorderSilenceMax()))
                         : pending.attempts() > 1;
-        return stuck ? noReply(saga, pending, inQueue, now, known) : null;
+        return stuck ? noReply(saga, pending, isBackordered, now, known) : null;
     }
 
     private String noReply(
             Saga saga,
             Pending pending,
-            boolean inQueue,
+            boolean isBackordered,
             Instant now,
             Map<Participant, Optional<String>> known) {
         var step = decider.definitionOf(saga).step(pending.step());
@@ -85,14 +85,14 @@ public class StuckReasons {
                                 pending.direction() == Direction.FORWARD ? "" : "compensate ",
                                 step.name(),
                                 Duration.between(pending.since(), now).toSeconds()));
-        if (!inQueue) {
+        if (!isBackordered) {
             facts.add("sent %d times".formatted(pending.attempts()));
             metrics.recentDurations(step.name(), pending.direction()).ifPresent(facts::add);
         }
         known.computeIfAbsent(
                         step.participant(), participant -> lag.of(participant, command.topic()))
                 .ifPresent(facts::add);
-        if (inQueue || pending.attempts() >= ALERT_AFTER_ATTEMPTS) {
+        if (isBackordered || pending.attempts() >= ALERT_AFTER_ATTEMPTS) {
             facts.add("needs an operator");
         }
         return String.join("; ", facts);

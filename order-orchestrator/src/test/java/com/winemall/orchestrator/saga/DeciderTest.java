@@ -982,11 +982,11 @@ class DeciderTest {
         var order = anOrderThatWaits();
         var paused = operator(started(order), OperatorAction.PAUSE).saga();
 
-        var inLine = reply(paused, awaited(order, 1)).saga();
-        var served = reply(inLine, served(order, HELD_UNTIL)).saga();
+        var backordered = reply(paused, awaited(order, 1)).saga();
+        var served = reply(backordered, served(order, HELD_UNTIL)).saga();
         var resumed = operator(served, OperatorAction.RESUME).saga();
 
-        assertThat(inLine.dueAt()).isNull();
+        assertThat(backordered.dueAt()).isNull();
         assertThat(served.state()).isEqualTo(SagaState.ORDER_COMPLETED);
         assertThat(served.dueAt()).isNull();
         assertThat(resumed.dueAt()).isNotNull();

@@ -45,11 +45,11 @@ final class SagaFixtures {
     }
 
     static OrderPlaced anOrderThatWaits() {
-        return order(null, WhenOutOfStock.RESERVE, null);
+        return order(null, WhenOutOfStock.BACKORDER, null);
     }
 
     static OrderPlaced anOrderThatWaitsWithCoupon() {
-        return order(new CouponCode("SPRING"), WhenOutOfStock.RESERVE, null);
+        return order(new CouponCode("SPRING"), WhenOutOfStock.BACKORDER, null);
     }
 
     static OrderPlaced anOrderOf(SaleId event) {

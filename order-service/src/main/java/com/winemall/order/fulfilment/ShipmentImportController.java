@@ -13,7 +13,7 @@ import com.winemall.order.orders.core.fulfilment.Shipment;
 import com.winemall.spreadsheets.ColumnChoice;
 import com.winemall.spreadsheets.ColumnChoices;
 import com.winemall.spreadsheets.FilePreview;
-import com.winemall.spreadsheets.Sheets;
+import com.winemall.spreadsheets.SpreadsheetReader;
 import com.winemall.starter.web.Caller;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.RolesAllowed;
@@ -71,7 +71,7 @@ class ShipmentImportController {
             path = "/api/shipments/imports/columns",
             consumes = MediaType.APPLICATION_OCTET_STREAM_VALUE)
     FilePreview columns(ColumnChoice choice, @RequestBody byte[] file) {
-        return choices.preview(TrackingFile.LAYOUT, Sheets.read(file), choice);
+        return choices.preview(TrackingFile.LAYOUT, SpreadsheetReader.read(file), choice);
     }
 
     /// Importing the same file again changes nothing.
@@ -101,7 +101,7 @@ class ShipmentImportController {
                     String carrier,
             ColumnChoice choice,
             @RequestBody byte[] file) {
-        var mapped = choices.read(TrackingFile.LAYOUT, Sheets.read(file), choice);
+        var mapped = choices.read(TrackingFile.LAYOUT, SpreadsheetReader.read(file), choice);
         var rows = TrackingFile.parcels(mapped, carrier == null ? "" : carrier.strip());
         choices.remember(mapped);
         var known =

@@ -3,8 +3,8 @@ package com.winemall.order.live;
 import com.winemall.contracts.Topics;
 import com.winemall.contracts.coupon.CouponEvent;
 import com.winemall.contracts.coupon.CouponEvent.CouponAssigned;
-import com.winemall.contracts.coupon.CouponEvent.CouponQueueLeft;
-import com.winemall.contracts.coupon.CouponEvent.CouponQueued;
+import com.winemall.contracts.coupon.CouponEvent.CouponWaitlistLeft;
+import com.winemall.contracts.coupon.CouponEvent.CouponWaitlisted;
 import com.winemall.order.live.Frame.Kind;
 import com.winemall.starter.messaging.BatchListener;
 import java.time.Clock;
@@ -43,9 +43,9 @@ class CouponEventListener extends BatchListener<CouponEvent> {
                 switch (event) {
                     case CouponAssigned it ->
                             new Frame(Kind.COUPON, id, "ASSIGNED", null, null, it.at());
-                    case CouponQueued it ->
+                    case CouponWaitlisted it ->
                             new Frame(Kind.QUEUE, id, "WAITING", null, it.position(), it.at());
-                    case CouponQueueLeft it ->
+                    case CouponWaitlistLeft it ->
                             new Frame(Kind.QUEUE, id, "LEFT", null, null, it.at());
                 };
         return new CustomerUpdate(event.customerId(), event.version(), frame);

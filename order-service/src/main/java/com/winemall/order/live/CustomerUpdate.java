@@ -20,7 +20,7 @@ public record CustomerUpdate(CustomerId customerId, long version, Frame frame) {
                 new Frame(
                         Kind.ORDER,
                         order.id().value(),
-                        order.status().name(),
+                        order.status().toString(),
                         order.reason() == null ? null : order.reason().name(),
                         order.position() == null ? null : order.position().longValue(),
                         order.updatedAt(),
@@ -33,11 +33,11 @@ public record CustomerUpdate(CustomerId customerId, long version, Frame frame) {
 
     /// Returns the frames to send. A queued order gets a second frame with its position.
     List<Frame> frames() {
-        boolean isQueuedOrder =
+        boolean isBackorder =
                 frame.type() == Kind.ORDER
-                        && frame.status().equals(OrderStatus.RESERVED.name())
+                        && frame.status().equals(OrderStatus.BACKORDERED.toString())
                         && frame.position() != null;
-        return isQueuedOrder
+        return isBackorder
                 ? List.of(
                         frame,
                         new Frame(

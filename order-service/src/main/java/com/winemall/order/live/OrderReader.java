@@ -128,7 +128,7 @@ final class OrderReader extends Worker {
                 new Frame(
                         Frame.Kind.ORDER,
                         order.id().value(),
-                        order.status().name(),
+                        order.status().toString(),
                         reason == null ? null : reason.name(),
                         order.position(),
                         order.updatedAt()));

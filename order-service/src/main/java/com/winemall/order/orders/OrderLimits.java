@@ -6,7 +6,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.Units;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.order.orders.PlaceOrder.Outcome;
-import com.winemall.order.orders.UnpaidOrders.Reserver;
+import com.winemall.order.orders.UnpaidOrders.CustomerAndProduct;
 import com.winemall.order.orders.UnpaidOrders.Unpaid;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderStatus;
@@ -39,7 +39,7 @@ public class OrderLimits {
     private static final Duration OFFLINE_LAPSES_COUNT_FOR = Duration.ofDays(30);
 
     private static final Set<OrderOrigin> GRANTED =
-            Set.of(OrderOrigin.STAFF, OrderOrigin.WISH, OrderOrigin.BALLOT);
+            Set.of(OrderOrigin.STAFF, OrderOrigin.ALLOCATION_REQUEST, OrderOrigin.BALLOT);
 
     private final UnpaidOrders unpaidOrders;
     private final RaisedLimits raised;
@@ -73,15 +73,15 @@ public class OrderLimits {
     /// @return the refused orders
     Map<OrderId, Outcome> refuse(Collection<Order> placed, Predicate<Order> isByStaff) {
         var limits = settings.get().limits();
-        var reserving = customersOf(placed.stream().filter(OrderLimits::isReservation));
-        var limited = limits.limitUnpaidOrders() ? customersOf(placed.stream()) : reserving;
+        var backordering = customersOf(placed.stream().filter(OrderLimits::isBackorder));
+        var limited = limits.limitUnpaidOrders() ? customersOf(placed.stream()) : backordering;
         if (limited.isEmpty()) {
             return Map.of();
         }
         // All customers are locked at once, because transactions that lock them in several steps
         // could deadlock.
         unpaidOrders.lock(limited);
-        var reserved = new HashMap<>(unpaidOrders.reservedBy(reserving));
+        var backordered = new HashMap<>(unpaidOrders.backorderedBy(backordering));
         Map<CustomerId, Unpaid> unpaid = new HashMap<>();
         if (limits.limitUnpaidOrders()) {
             var since = clock.instant().minus(limits.pause());
@@ -90,8 +90,8 @@ public class OrderLimits {
         Map<OrderId, Outcome> refused = new HashMap<>();
         for (var order : placed) {
             var line = order.lines().getFirst();
-            var reserver = new Reserver(order.customerId(), line.productId());
-            int units = reserved.getOrDefault(reserver, 0);
+            var key = new CustomerAndProduct(order.customerId(), line.productId());
+            int units = backordered.getOrDefault(key, 0);
             var before = unpaid.getOrDefault(order.customerId(), Unpaid.NOTHING);
             var bottles = before.bottles().plus(Bottles.sum(order.lines(), this::bottlesOf));
             var lapsedAt = before.lapsedAt();
@@ -99,9 +99,9 @@ public class OrderLimits {
                     isByStaff.test(order)
                             ? Optional.<Bottles>empty()
                             : limitExceededBy(bottles, order.customerId());
-            if (isReservation(order) && units + line.quantity() > limits.reservedUnitsMax()) {
+            if (isBackorder(order) && units + line.quantity() > limits.reservedUnitsMax()) {
                 refused.put(
-                        order.id(), new Outcome.TooManyReserved(units, limits.reservedUnitsMax()));
+                        order.id(), new Outcome.TooManyBackordered(units, limits.reservedUnitsMax()));
             } else if (lapsedAt != null) {
                 refused.put(order.id(), new Outcome.Paused(lapsedAt.plus(limits.pause())));
             } else if (exceeded.isPresent()) {
@@ -109,8 +109,8 @@ public class OrderLimits {
                         order.id(), new Outcome.TooManyUnpaid(before.bottles(), exceeded.get()));
             } else {
                 unpaid.put(order.customerId(), new Unpaid(bottles, null));
-                if (isReservation(order)) {
-                    reserved.put(reserver, units + line.quantity());
+                if (isBackorder(order)) {
+                    backordered.put(key, units + line.quantity());
                 }
             }
         }
@@ -174,7 +174,7 @@ public class OrderLimits {
         return orders.map(Order::customerId).collect(Collectors.toSet());
     }
 
-    private static boolean isReservation(Order order) {
-        return order.whenOutOfStock() == WhenOutOfStock.RESERVE;
+    private static boolean isBackorder(Order order) {
+        return order.whenOutOfStock() == WhenOutOfStock.BACKORDER;
     }
 }

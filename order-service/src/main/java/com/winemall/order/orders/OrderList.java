@@ -4,7 +4,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PaymentMethod;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderStatus;
-import com.winemall.spreadsheets.Days;
+import com.winemall.spreadsheets.DateRange;
 import java.text.Normalizer;
 import java.time.Instant;
 import java.util.List;
@@ -61,7 +61,7 @@ public interface OrderList {
     record Search(
             @Nullable OrderStatus status,
             @Nullable String text,
-            Days placed,
+            DateRange placed,
             @Nullable Boolean refunded) {
 
         public Search {

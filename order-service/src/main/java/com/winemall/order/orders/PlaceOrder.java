@@ -23,8 +23,8 @@ public record PlaceOrder(Order order, @Nullable StoredAnswer answer) {
 
         /// The customer may not reserve so many units of this product.
         ///
-        /// @param reserved the units that the customer's other reservations ask for
-        record TooManyReserved(int reserved, int max) implements Refusal {}
+        /// @param backordered the units that the customer's other reservations ask for
+        record TooManyBackordered(int backordered, int max) implements Refusal {}
 
         /// The customer has to pay or cancel other orders first.
         ///

@@ -25,7 +25,7 @@ public interface UnpaidOrders {
     Unpaid withOfflinePayment(CustomerId customer, int lapsedMax, Instant since);
 
     /// @return the units that the queued and undecided reservations of these customers ask for
-    Map<Reserver, Integer> reservedBy(Set<CustomerId> customers);
+    Map<CustomerAndProduct, Integer> backorderedBy(Set<CustomerId> customers);
 
     /// @param bottles in orders that can still be paid, or that the saga is deciding about
     /// @param lapsedAt when the first of the last `lapsedMax` unpaid orders ended; absent if there
@@ -35,5 +35,5 @@ public interface UnpaidOrders {
         public static final Unpaid NOTHING = new Unpaid(Bottles.NONE, null);
     }
 
-    record Reserver(CustomerId customerId, ProductId productId) {}
+    record CustomerAndProduct(CustomerId customerId, ProductId productId) {}
 }

@@ -4,7 +4,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.SaleId;
 import com.winemall.order.orders.core.OrderStatus;
-import com.winemall.order.sales.core.LogEntry;
+import com.winemall.order.sales.core.AllocationLogEntry;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +31,7 @@ public interface Allocations {
     record LoggedAction(
             long number,
             Instant at,
-            LogEntry.Action action,
+            AllocationLogEntry.Action action,
             @Nullable CustomerId customerId,
             int quantity,
             @Nullable OrderId orderId,

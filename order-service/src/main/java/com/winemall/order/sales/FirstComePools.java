@@ -42,7 +42,7 @@ class FirstComePools implements ReleasePools {
                         release.item().position(),
                         plan.quantity(),
                         release.waves().perCustomerMax(),
-                        plan.waitingLine(),
+                        plan.hasWaitlist(),
                         Objects.requireNonNullElse(plan.arrivalsPerSecond(), ARRIVALS_PER_SECOND),
                         release.opensAt(),
                         plan.endsAt()));

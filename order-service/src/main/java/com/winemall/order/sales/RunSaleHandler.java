@@ -8,7 +8,7 @@ import com.winemall.order.sales.core.Leftover;
 import com.winemall.order.sales.core.LockedOffer;
 import com.winemall.order.sales.core.LockedSale;
 import com.winemall.order.sales.core.Offer;
-import com.winemall.order.sales.core.Refusal;
+import com.winemall.order.sales.core.SaleRefusal;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.core.SalePlan;
 import com.winemall.order.sales.core.SaleStatus;
@@ -76,7 +76,7 @@ public class RunSaleHandler {
             Function<SalePlan, Leftover> leftover,
             String staff) {
         Map<SaleId, Integer> wanted = new HashMap<>();
-        Function<LockedOffer, Optional<Refusal>> rule =
+        Function<LockedOffer, Optional<SaleRefusal>> rule =
                 locked -> {
                     var plans =
                             locked.items().stream().allMatch(LockedSale::isOver)
@@ -96,7 +96,7 @@ public class RunSaleHandler {
 
     /// @param wanted the quantities of the items that have asked for more units
     private Outcome onceAnswered(
-            SaleId id, Map<SaleId, Integer> wanted, Function<LockedOffer, Optional<Refusal>> rule) {
+            SaleId id, Map<SaleId, Integer> wanted, Function<LockedOffer, Optional<SaleRefusal>> rule) {
         if (wanted.isEmpty()) {
             return new Outcome.Done(awaitUnits(id).leading());
         }
@@ -120,7 +120,7 @@ public class RunSaleHandler {
 
     private Outcome opening(Sale sale) {
         if (sale.status().isOver()) {
-            return new Outcome.Refused(sale, new Refusal.WrongStatus("The sale has ended"));
+            return new Outcome.Refused(sale, new SaleRefusal.WrongStatus("The sale has ended"));
         }
         if (sale.status() != SaleStatus.OPEN) {
             return withoutUnits(sale);
@@ -166,7 +166,7 @@ public class RunSaleHandler {
                     return item.isPresent()
                             ? Optional.empty()
                             : Optional.of(
-                                    new Refusal.WrongStatus("The wine has just left the sale"));
+                                    new SaleRefusal.WrongStatus("The wine has just left the sale"));
                 });
     }
 
@@ -204,7 +204,7 @@ public class RunSaleHandler {
                     if (release.status() != SaleStatus.OPEN) {
                         return new Outcome.Refused(
                                 release,
-                                new Refusal.WrongStatus(
+                                new SaleRefusal.WrongStatus(
                                         "Only an open release can be paused and resumed"));
                     }
                     command.accept(id.value());
@@ -215,7 +215,7 @@ public class RunSaleHandler {
 
     /// @param fact is logged unless the rule refuses
     private Optional<Outcome> command(
-            SaleId id, String fact, Function<LockedSale, Optional<Refusal>> rule) {
+            SaleId id, String fact, Function<LockedSale, Optional<SaleRefusal>> rule) {
         Optional<Outcome> outcome =
                 changes.change(
                         id,
@@ -233,7 +233,7 @@ public class RunSaleHandler {
 
     /// Changes all items or none.
     private Optional<Outcome> offerCommand(
-            SaleId id, String fact, Function<LockedOffer, Optional<Refusal>> rule) {
+            SaleId id, String fact, Function<LockedOffer, Optional<SaleRefusal>> rule) {
         try {
             Optional<Outcome> outcome =
                     changes.changeOffer(
@@ -285,7 +285,7 @@ public class RunSaleHandler {
         /// command.
         record Done(Sale sale) implements Outcome {}
 
-        record Refused(Sale sale, Refusal why) implements Outcome {}
+        record Refused(Sale sale, SaleRefusal why) implements Outcome {}
 
         /// @param available the units that the sale could have in all
         record NotEnoughStock(int available) implements Outcome {}

@@ -4,7 +4,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.Topic;
 import com.winemall.contracts.Topics;
-import com.winemall.contracts.order.QueueEvent;
+import com.winemall.contracts.order.SaleNotice;
 import com.winemall.contracts.product.AllotmentCommand;
 import com.winemall.contracts.reply.AllotmentReply;
 import com.winemall.order.orders.OrderBatches;
@@ -172,13 +172,13 @@ public class SaleChanges implements PollingJob {
                 .addKeyValue("saleId", sale.id())
                 .addKeyValue("reply", reply)
                 .log(isApplied ? "allotment reply applied" : "stale allotment reply ignored");
-        var transferTo = sale.leftover().itemId();
+        var targetRelease = sale.leftover().itemId();
         if (isApplied
-                && transferTo != null
+                && targetRelease != null
                 && reply instanceof AllotmentReply.AllotmentReturned returned
                 && returned.quantity() > 0
                 && returned.unitsOfHeir() != null) {
-            takeTransfer(transferTo, returned.unitsOfHeir());
+            takeTransfer(targetRelease, returned.unitsOfHeir());
         }
     }
 
@@ -334,7 +334,7 @@ public class SaleChanges implements PollingJob {
 
     /// Creates the message for a notice. Its id is derived from the notice, so a repeated notice
     /// has the same id.
-    public static Outgoing outgoing(QueueEvent notice) {
+    public static Outgoing outgoing(SaleNotice notice) {
         var id =
                 "%s/%s/%d/%s"
                         .formatted(

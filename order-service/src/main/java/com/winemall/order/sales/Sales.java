@@ -2,7 +2,7 @@ package com.winemall.order.sales;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.SaleId;
-import com.winemall.order.sales.core.Holdings;
+import com.winemall.order.sales.core.AllocationBalances;
 import com.winemall.order.sales.core.Offer;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.core.SaleEffects;
@@ -36,7 +36,7 @@ public interface Sales {
     Optional<Offer> lockShares(SaleId id, Set<CustomerId> customers);
 
     /// Returns these customers' part of the list of an allocation.
-    Holdings holdingsOf(SaleId id, Set<CustomerId> customers);
+    AllocationBalances holdingsOf(SaleId id, Set<CustomerId> customers);
 
     /// Also finds an offer that was deleted.
     Optional<Offer> findOffer(SaleId id);

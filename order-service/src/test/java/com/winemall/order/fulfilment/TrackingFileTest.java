@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.winemall.order.fulfilment.TrackingFile.Row;
 import com.winemall.spreadsheets.ColumnChoice;
 import com.winemall.spreadsheets.ColumnMapping;
-import com.winemall.spreadsheets.Sheets;
+import com.winemall.spreadsheets.SpreadsheetReader;
 import com.winemall.starter.web.ProblemException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -115,7 +115,7 @@ class TrackingFileTest {
 
     private static List<Row> read(byte[] file, String carrier) {
         return TrackingFile.parcels(
-                ColumnMapping.read(TrackingFile.LAYOUT, Sheets.read(file), ColumnChoice.NONE),
+                ColumnMapping.read(TrackingFile.LAYOUT, SpreadsheetReader.read(file), ColumnChoice.NONE),
                 carrier);
     }
 }

@@ -13,7 +13,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.Topics;
 import com.winemall.contracts.coupon.CouponEvent;
 import com.winemall.contracts.coupon.CouponEvent.CouponAssigned;
-import com.winemall.contracts.coupon.CouponEvent.CouponQueued;
+import com.winemall.contracts.coupon.CouponEvent.CouponWaitlisted;
 import com.winemall.order.AnotherInstance;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
@@ -124,7 +124,7 @@ class LiveIT {
         var order = shop.accepted();
         var campaign = new CampaignId(UUID.randomUUID());
 
-        coupons.send(new CouponQueued(campaign, other.id(), 1, 1, null, TestClock.now()));
+        coupons.send(new CouponWaitlisted(campaign, other.id(), 1, 1, null, TestClock.now()));
 
         feed.awaitFrame("queue", campaign, "WAITING");
         assertThat(feed.statuses("order", order)).isEmpty();
@@ -137,7 +137,7 @@ class LiveIT {
         var page = open();
         var order = shop.placed();
 
-        shop.saga.queue(order, 7);
+        shop.saga.backorder(order, 7);
         var place = page.awaitFrame("queue", order, "RESERVED");
         shop.accept(order);
         var payable = page.awaitFrame("order", order, "NOTPAYED");
@@ -205,12 +205,12 @@ class LiveIT {
         var campaign = new CampaignId(UUID.randomUUID());
         var at = TestClock.now();
 
-        coupons.send(new CouponQueued(campaign, customer, 1, 12, null, at));
+        coupons.send(new CouponWaitlisted(campaign, customer, 1, 12, null, at));
         var waiting = page.awaitFrame("queue", campaign, "WAITING");
         coupons.send(assigned(campaign, at));
         var assigned = page.awaitFrame("coupon", campaign, "ASSIGNED");
         // An outdated message that arrives late.
-        coupons.send(new CouponQueued(campaign, customer, 1, 12, null, at));
+        coupons.send(new CouponWaitlisted(campaign, customer, 1, 12, null, at));
         var next = new CampaignId(UUID.randomUUID());
         coupons.send(assigned(next, at.minus(Duration.ofDays(1))));
         coupons.send(assigned(next, at));

@@ -19,15 +19,15 @@ import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.Topics;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
-import com.winemall.contracts.order.QueueEvent;
-import com.winemall.contracts.order.QueueEvent.AllocationEnding;
-import com.winemall.contracts.order.QueueEvent.AllocationOffered;
-import com.winemall.contracts.order.QueueEvent.AllocationWithdrawn;
-import com.winemall.contracts.order.QueueEvent.WishNotGranted;
+import com.winemall.contracts.order.SaleNotice;
+import com.winemall.contracts.order.SaleNotice.AllocationEnding;
+import com.winemall.contracts.order.SaleNotice.AllocationOffered;
+import com.winemall.contracts.order.SaleNotice.AllocationWithdrawn;
+import com.winemall.contracts.order.SaleNotice.RequestNotGranted;
 import com.winemall.firstcome.batches.BatchedEntry;
 import com.winemall.firstcome.batches.EntryApi;
 import com.winemall.firstcome.batches.EntryBatches;
-import com.winemall.firstcome.pool.Attempt;
+import com.winemall.firstcome.pool.AdmissionAttempt;
 import com.winemall.firstcome.redis.Watermarks;
 import com.winemall.order.Answer;
 import com.winemall.order.Client;
@@ -75,7 +75,7 @@ class AllocationIT {
     private final JdbcClient jdbc;
     @AutoClose private final Shop shop;
     @AutoClose private final Merchant merchant;
-    @AutoClose private final TestTopic<QueueEvent> notices = TestTopic.open(Topics.ORDER_QUEUES);
+    @AutoClose private final TestTopic<SaleNotice> notices = TestTopic.open(Topics.ORDER_QUEUES);
     private final Warehouse warehouse;
     private final Client admin;
     private final Member kim;
@@ -265,7 +265,7 @@ class AllocationIT {
                     .query()
                     .singleRow();
             assertThat(take(park, 1, "first").code()).isEqualTo("INELIGIBLE");
-            assertThat(wish(park, 1).code()).isEqualTo("INELIGIBLE");
+            assertThat(request(park, 1).code()).isEqualTo("INELIGIBLE");
         });
     }
 
@@ -306,7 +306,7 @@ class AllocationIT {
 
         assertThat(first.replies())
                 .extracting(EntryBatches.Reply::waitsFor)
-                .containsOnly(Attempt.Wait.SIDE_BATCH);
+                .containsOnly(AdmissionAttempt.Wait.SIDE_BATCH);
         assertThat(aside.replies())
                 .extracting(it -> it.response().status())
                 .containsExactly(201, 403, 201, 409);
@@ -392,7 +392,7 @@ class AllocationIT {
         list(kim, 2, lee, 2);
         var paid = take(kim, 2, "first").orderId();
         pay(paid, kim, 2);
-        wish(lee, 2).expect(200);
+        request(lee, 2).expect(200);
 
         admin.post(event("/cancellation"), "{\"message\":\"Corked.\"}").expect(200);
 
@@ -407,9 +407,9 @@ class AllocationIT {
                         notices.await(
                                 2,
                                 it ->
-                                        it instanceof QueueEvent.SaleCalledOff
+                                        it instanceof SaleNotice.SaleCancelled
                                                 && it.saleId().equals(id)))
-                .extracting(QueueEvent::customerId)
+                .extracting(SaleNotice::customerId)
                 .containsExactlyInAnyOrder(kim.id(), lee.id());
         assertThat(take(lee, 2, "late").code()).isEqualTo("EVENT_CLOSED");
         assertThat(give(park, 1).code()).isEqualTo("WRONG_STATUS");
@@ -495,7 +495,7 @@ class AllocationIT {
 
         assertThat(notices.await(5, it -> it.saleId().equals(id)))
                 .extracting(
-                        QueueEvent::customerId,
+                        SaleNotice::customerId,
                         it ->
                                 it instanceof AllocationOffered offer
                                         ? offer.shares().getFirst().quantity()
@@ -566,7 +566,7 @@ class AllocationIT {
         assertThat(late.code()).isEqualTo("EVENT_CLOSED");
         assertThat(notices.messages())
                 .filteredOn(it -> it instanceof AllocationEnding && it.saleId().equals(id))
-                .extracting(QueueEvent::customerId)
+                .extracting(SaleNotice::customerId)
                 .containsExactly(park.id());
         awaitStatus("CLOSED");
         assertThat(warehouse.isReturned(id)).isTrue();
@@ -577,7 +577,7 @@ class AllocationIT {
         var last = members.add("Choi", true);
         plan(1, ",\"paymentWindow\":\"PT48H\"");
         list(kim, 1, lee, 0, park, 0, last, 0);
-        Stream.of(last, park, lee).forEach(it -> assertThat(wish(it, 2).status()).isEqualTo(200));
+        Stream.of(last, park, lee).forEach(it -> assertThat(request(it, 2).status()).isEqualTo(200));
 
         merchant.command(id, "close");
         var first = placed(lee);
@@ -590,7 +590,7 @@ class AllocationIT {
         assertThat(as(park).get(event("/wishes/me")).text("granted")).isEqualTo("1");
         awaitStatus("CLOSED");
         var notGranted =
-                notices.await(it -> it instanceof WishNotGranted && it.saleId().equals(id));
+                notices.await(it -> it instanceof RequestNotGranted && it.saleId().equals(id));
         assertThat(notGranted.customerId()).isEqualTo(last.id());
         assertThat(shares("granted")).containsExactly("0", "0", "1", "0");
     }
@@ -827,7 +827,7 @@ class AllocationIT {
         return as(member).withKey(key).post(event("/entries"), "{\"quantity\":" + quantity + "}");
     }
 
-    private Answer wish(Member member, int quantity) {
+    private Answer request(Member member, int quantity) {
         return as(member).put(event("/wishes/me"), "{\"quantity\":" + quantity + "}");
     }
 

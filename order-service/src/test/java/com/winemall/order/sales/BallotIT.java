@@ -16,7 +16,7 @@ import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.Topics;
 import com.winemall.contracts.order.OrderEvent;
-import com.winemall.contracts.order.QueueEvent;
+import com.winemall.contracts.order.SaleNotice;
 import com.winemall.contracts.reply.WinnerTold;
 import com.winemall.firstcome.pool.Lottery;
 import com.winemall.order.Concurrently;
@@ -49,7 +49,7 @@ class BallotIT {
     private final HeldBeacon beacon;
     @AutoClose private final Shop shop;
     @AutoClose private final Merchant merchant;
-    @AutoClose private final TestTopic<QueueEvent> notices = TestTopic.open(Topics.ORDER_QUEUES);
+    @AutoClose private final TestTopic<SaleNotice> notices = TestTopic.open(Topics.ORDER_QUEUES);
 
     BallotIT(@LocalServerPort int port, JdbcClient jdbc, HeldBeacon beacon) {
         this.jdbc = jdbc;
@@ -140,9 +140,9 @@ class BallotIT {
         assertThat(
                         awaitAsTimePasses()
                                 .until(
-                                        () -> noticesOf(ballot, QueueEvent.BallotLost.class),
+                                        () -> noticesOf(ballot, SaleNotice.BallotLost.class),
                                         it -> it.size() >= 2))
-                .extracting(QueueEvent::customerId)
+                .extracting(SaleNotice::customerId)
                 .containsExactlyInAnyOrder(loser.id(), excluded.id());
         merchant.command(ballot, "pause").expect(404);
 
@@ -248,7 +248,7 @@ class BallotIT {
         merchant.awaitStage(ballot, "LISTED");
         assertThat(merchant.view(ballot).body().at("/ballot/entries").asLong())
                 .isEqualTo(accepted.join().stream().reduce(1L, Long::sum));
-        callOff(path);
+        cancelSale(path);
     }
 
     @Test
@@ -259,12 +259,12 @@ class BallotIT {
 
         merchant.command(ballot, "close").assertProblem(409, "WRONG_STATUS");
         merchant.delete(ballot).assertProblem(409, "EVENT_HAS_CUSTOMERS");
-        callOff(path);
+        cancelSale(path);
 
         assertThat(notices.await(2, it -> it.customerId().equals(shop.customer.id())))
                 .hasOnlyElementsOfTypes(
-                        QueueEvent.BallotEntered.class, QueueEvent.SaleCalledOff.class)
-                .hasAtLeastOneElementOfType(QueueEvent.SaleCalledOff.class);
+                        SaleNotice.BallotEntered.class, SaleNotice.SaleCancelled.class)
+                .hasAtLeastOneElementOfType(SaleNotice.SaleCancelled.class);
     }
 
     @Test
@@ -290,29 +290,29 @@ class BallotIT {
         var listed =
                 awaitAsTimePasses()
                         .until(
-                                () -> noticesOf(ballot, QueueEvent.BallotListed.class),
+                                () -> noticesOf(ballot, SaleNotice.BallotListed.class),
                                 it -> !it.isEmpty());
         var hash =
                 Lottery.hash(shop.visitor.get(path + "/lots").content().lines().toList().getLast());
-        assertThat(listed).extracting(QueueEvent::customerId).containsExactly(other.id());
+        assertThat(listed).extracting(SaleNotice::customerId).containsExactly(other.id());
         assertThat(listed.getFirst().receipt())
                 .isEqualTo(merchant.view(ballot).body().at("/ballot/listReceipt").asString());
         assertThat(claimsOf(listed.getFirst().receipt()))
                 .isEqualTo(Map.of("pool", ballot.toString(), "listHash", hash));
         var told =
                 notices.await(4, it -> it.customerId().equals(cheated.id())).stream()
-                        .sorted(Comparator.comparing(QueueEvent::ticket))
+                        .sorted(Comparator.comparing(SaleNotice::ticket))
                         .toList();
         assertThat(told)
                 .hasExactlyElementsOfTypes(
-                        QueueEvent.BallotEntered.class,
-                        QueueEvent.BallotEntryWithdrawn.class,
-                        QueueEvent.BallotEntered.class,
-                        QueueEvent.BallotEntered.class);
-        assertThat(claimsOf(((QueueEvent.BallotEntered) told.getLast()).receipt()))
+                        SaleNotice.BallotEntered.class,
+                        SaleNotice.BallotEntryWithdrawn.class,
+                        SaleNotice.BallotEntered.class,
+                        SaleNotice.BallotEntered.class);
+        assertThat(claimsOf(((SaleNotice.BallotEntered) told.getLast()).receipt()))
                 .containsEntry("sub", cheated.id().toString())
                 .containsEntry("acceptsFewer", true);
-        callOff(path);
+        cancelSale(path);
     }
 
     @Test
@@ -331,7 +331,7 @@ class BallotIT {
     void plans_and_entries_are_checked() {
         assertThat(
                         shop.admin
-                                .post("/api/events", plan().ballot(false).waitingLine().json())
+                                .post("/api/events", plan().ballot(false).withWaitlist().json())
                                 .invalidField())
                 .isEqualTo("kind");
         assertThat(
@@ -363,7 +363,7 @@ class BallotIT {
         return accepted;
     }
 
-    private <N extends QueueEvent> List<N> noticesOf(SaleId ballot, Class<N> type) {
+    private <N extends SaleNotice> List<N> noticesOf(SaleId ballot, Class<N> type) {
         return notices.messages().stream()
                 .filter(it -> it.saleId().equals(ballot))
                 .filter(type::isInstance)
@@ -375,7 +375,7 @@ class BallotIT {
         return SignedJWT.parse(receipt).getJWTClaimsSet().getClaims();
     }
 
-    private void callOff(String path) {
+    private void cancelSale(String path) {
         shop.admin.post(path + "/cancellation", "{\"message\":\"Corked.\"}").expect(200);
     }
 }

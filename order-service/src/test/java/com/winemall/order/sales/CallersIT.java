@@ -131,7 +131,7 @@ class CallersIT {
 
     @Test
     void a_queue_tells_the_place_and_who_left_it_from_who_was_not_served() {
-        var release = merchant.opened(plan().quantity(1).waitingLine());
+        var release = merchant.opened(plan().quantity(1).withWaitlist());
         var park = members.add("Park", true);
         var choi = members.add("Choi", true);
         List.of(kim, lee, park, choi).forEach(customer -> enter(release, customer));

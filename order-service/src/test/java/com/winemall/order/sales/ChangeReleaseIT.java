@@ -171,9 +171,9 @@ class ChangeReleaseIT {
         Client.admin(service.port())
                 .post("/api/events/" + event + "/cancellation", "{\"message\":\"Corked.\"}");
 
-        var calledOff = service.get("/lookups/sales/" + event);
-        assertThat(calledOff.text("calledOff")).isEqualTo("Corked.");
-        assertThat(calledOff.at("over").asBoolean()).isTrue();
+        var cancelledSale = service.get("/lookups/sales/" + event);
+        assertThat(cancelledSale.text("calledOff")).isEqualTo("Corked.");
+        assertThat(cancelledSale.at("over").asBoolean()).isTrue();
         assertThat(stageOf(event.toString(), service)).isEqualTo("CANCELED");
         assertThat(service.get("/lookups/releases").content()).doesNotContain(event.toString());
     }

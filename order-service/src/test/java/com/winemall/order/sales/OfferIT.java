@@ -17,8 +17,8 @@ import com.winemall.contracts.Topics;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
 import com.winemall.contracts.order.OrderEvent.OrderReduced;
 import com.winemall.contracts.order.OrderEvent.OrderRefunded;
-import com.winemall.contracts.order.QueueEvent;
-import com.winemall.contracts.order.QueueEvent.SaleCalledOff;
+import com.winemall.contracts.order.SaleNotice;
+import com.winemall.contracts.order.SaleNotice.SaleCancelled;
 import com.winemall.order.Answer;
 import com.winemall.order.Client;
 import com.winemall.order.OrderServiceTest;
@@ -69,14 +69,14 @@ class OfferIT {
             assertThat(report.at("/wines").findValuesAsString("productId"))
                     .containsExactlyInAnyOrder(red.toString(), white.toString(), sweet.toString());
             var ofRed = ordered(event, shop.newCustomer(), red);
-            var wish = "/api/events/" + event + "/wishes/me";
-            shop.customer.put(wish + "?productId=" + white, "{\"quantity\":3}").expect(200);
-            assertThat(shop.customer.get(wish + "?productId=" + white).number("quantity"))
+            var request = "/api/events/" + event + "/wishes/me";
+            shop.customer.put(request + "?productId=" + white, "{\"quantity\":3}").expect(200);
+            assertThat(shop.customer.get(request + "?productId=" + white).number("quantity"))
                     .isEqualTo(3);
-            assertThat(shop.customer.get(wish).number("quantity")).isZero();
+            assertThat(shop.customer.get(request).number("quantity")).isZero();
             assertThat(each(merchant.view(event), "remaining")).containsExactly("6", "8", "8");
 
-            var one = calledOff(event, "?productId=" + red, "Corked.");
+            var one = cancelledSale(event, "?productId=" + red, "Corked.");
 
             assertThat(one.number("cancelled")).isEqualTo(2);
             assertThat(shop.saga.await(order, OrderRefunded.class).amount()).isEqualTo(2 * PRICE);
@@ -91,7 +91,7 @@ class OfferIT {
             assertThat(each(rest, "status")).containsExactly("CLOSED", "OPEN", "OPEN");
             ordered(event, shop.newCustomer(), sweet);
 
-            var all = calledOff(event, "", "Flooded.");
+            var all = cancelledSale(event, "", "Flooded.");
 
             assertThat(all.number("cancelled")).isEqualTo(3);
             assertThat(all.number("told")).isEqualTo(2);
@@ -99,8 +99,8 @@ class OfferIT {
             assertThat(
                             notices.await(
                                     4,
-                                    it -> it instanceof SaleCalledOff && it.saleId().equals(event)))
-                    .extracting(QueueEvent::ticket)
+                                    it -> it instanceof SaleCancelled && it.saleId().equals(event)))
+                    .extracting(SaleNotice::ticket)
                     .containsExactlyInAnyOrder(1L, 1L, 0L, 0L);
         }
     }
@@ -108,7 +108,7 @@ class OfferIT {
     @Test
     void a_click_takes_what_is_left_and_waits_for_the_rest_and_the_log_proves_it(
             @TempDir Path directory, @Autowired List<Invariant> invariants) throws Exception {
-        var event = merchant.created(offerOf(red, white, sweet).perCustomer(10).waitingLine());
+        var event = merchant.created(offerOf(red, white, sweet).perCustomer(10).withWaitlist());
         merchant.change(event, "{\"minimumBottles\":3}").expect(200);
         merchant.command(event, "open").expect(200);
         await().until(() ->
@@ -277,7 +277,7 @@ class OfferIT {
         return order;
     }
 
-    private Answer calledOff(SaleId event, String query, String message) {
+    private Answer cancelledSale(SaleId event, String query, String message) {
         var path = "/api/events/" + event + "/cancellation" + query;
         shop.admin.post(path, "{\"message\":\"%s\"}".formatted(message)).expect(200);
         return awaitAsTimePasses()

@@ -26,9 +26,9 @@ import com.winemall.contracts.order.OrderEvent.OrderCancelRequested;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
 import com.winemall.contracts.order.OrderEvent.OrderReduced;
 import com.winemall.contracts.order.OrderEvent.OrderRefunded;
-import com.winemall.contracts.order.QueueEvent.QueueClosed;
-import com.winemall.contracts.order.QueueEvent.QueueJoined;
-import com.winemall.contracts.order.QueueEvent.SaleCalledOff;
+import com.winemall.contracts.order.SaleNotice.WaitlistClosed;
+import com.winemall.contracts.order.SaleNotice.WaitlistJoined;
+import com.winemall.contracts.order.SaleNotice.SaleCancelled;
 import com.winemall.contracts.product.AllotmentCommand.EarmarkStock;
 import com.winemall.contracts.reply.AllotmentReply.AllotmentTaken;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
@@ -254,7 +254,7 @@ class ReleaseSaleIT {
     @Test
     void a_returned_unit_goes_to_the_first_in_the_queue() {
         var results = open(Topics.ORDER_ENTRIES);
-        var event = merchant.opened(plan().quantity(1).waitingLine());
+        var event = merchant.opened(plan().quantity(1).withWaitlist());
         var first = newGuest();
         var second = newGuest();
         var third = newGuest();
@@ -270,7 +270,7 @@ class ReleaseSaleIT {
 
         var placed = saga.await(OrderPlaced.class, it -> it.customerId().equals(second.id()));
         assertThat(placed.saleId()).isEqualTo(event);
-        assertThat(placed.whenOutOfStock()).isEqualTo(WhenOutOfStock.RESERVE);
+        assertThat(placed.whenOutOfStock()).isEqualTo(WhenOutOfStock.BACKORDER);
         assertThat(placed.paymentWindow()).isEqualTo(Duration.ofHours(24));
         page.awaitFrame("queue", event, "ADMITTED");
         page.close();
@@ -291,7 +291,7 @@ class ReleaseSaleIT {
 
     @Test
     void a_unit_that_was_sold_at_the_counter_does_not_go_to_the_queue() {
-        var event = merchant.opened(plan().quantity(2).waitingLine());
+        var event = merchant.opened(plan().quantity(2).withWaitlist());
         var older = enter(event, newGuest());
         var newer = enter(event, newGuest());
         var next = newGuest();
@@ -314,7 +314,7 @@ class ReleaseSaleIT {
 
     @Test
     void an_event_has_its_own_time_to_pay_for_customers_from_its_queue() {
-        var event = merchant.opened(plan().quantity(1).waitingLine());
+        var event = merchant.opened(plan().quantity(1).withWaitlist());
         var first = newGuest();
         var second = newGuest();
         assertThat(merchant.view(event).text("paymentWindow")).isEqualTo("PT24H");
@@ -340,7 +340,7 @@ class ReleaseSaleIT {
 
     @Test
     void a_customer_leaves_the_queue_and_the_others_move_up() {
-        var event = merchant.opened(plan().quantity(1).waitingLine());
+        var event = merchant.opened(plan().quantity(1).withWaitlist());
         var admitted = newGuest();
         var second = newGuest();
         var third = newGuest();
@@ -368,7 +368,7 @@ class ReleaseSaleIT {
 
     @Test
     void a_deleted_account_loses_its_place_in_the_queue_and_the_others_move_up() {
-        var event = merchant.opened(plan().quantity(1).waitingLine());
+        var event = merchant.opened(plan().quantity(1).withWaitlist());
         var admitted = newGuest();
         var gone = newGuest();
         var next = newGuest();
@@ -755,7 +755,7 @@ class ReleaseSaleIT {
     @Test
     void a_closed_event_keeps_its_units_until_no_order_needs_them() {
         var queues = open(Topics.ORDER_QUEUES);
-        var event = merchant.opened(plan().quantity(2).waitingLine());
+        var event = merchant.opened(plan().quantity(2).withWaitlist());
         var guest = newGuest();
         var late = newGuest();
         var entry = enter(event, guest.withKey("lost answer"));
@@ -773,10 +773,10 @@ class ReleaseSaleIT {
                 .isEqualTo(entry.text("orderId"));
         merchant.awaitStored(event, "SETTLED");
         assertThat(me(event, late).code()).isEqualTo("ENTRY_NOT_FOUND");
-        var joined = (QueueJoined) queues.await(it -> it.customerId().equals(late.id()));
+        var joined = (WaitlistJoined) queues.await(it -> it.customerId().equals(late.id()));
         assertThat(joined.position()).isEqualTo(1);
         var unserved =
-                queues.await(it -> it instanceof QueueClosed && it.customerId().equals(late.id()));
+                queues.await(it -> it instanceof WaitlistClosed && it.customerId().equals(late.id()));
         assertThat(unserved.eventName()).isEqualTo("Noon");
         assertThat(unserved.ticket()).isEqualTo(joined.ticket());
         assertThat(me(event, guest).text("orderId")).isEqualTo(entry.text("orderId"));
@@ -797,7 +797,7 @@ class ReleaseSaleIT {
     @Test
     void calling_an_event_off_cancels_and_refunds_its_orders_and_tells_each_customer_once() {
         var queues = open(Topics.ORDER_QUEUES);
-        var event = merchant.opened(plan().quantity(4).waitingLine());
+        var event = merchant.opened(plan().quantity(4).withWaitlist());
         var guests = Stream.generate(this::newGuest).limit(5).toList();
         var entries = guests.stream().map(guest -> enter(event, guest)).toList();
         var paid = entries.get(0).orderId();
@@ -805,7 +805,7 @@ class ReleaseSaleIT {
         var pending = entries.get(2).orderId();
         var paying = entries.get(3).orderId();
         shop.pay(toPay(paid, guests.get(0)), guests.get(0));
-        wish(event, guests.get(0), 1);
+        request(event, guests.get(0), 1);
         accept(unpaid);
         var payment = shop.startPaying(toPay(paying, guests.get(3)), guests.get(3));
         var path = "/api/events/" + event + "/cancellation";
@@ -835,14 +835,14 @@ class ReleaseSaleIT {
         queues.await(
                 5,
                 it ->
-                        it instanceof SaleCalledOff off
+                        it instanceof SaleCancelled off
                                 && off.saleId().equals(event)
                                 && off.message().equals("Corked."));
         assertThat(queues.messages())
-                .noneMatch(it -> it instanceof QueueClosed && it.saleId().equals(event));
+                .noneMatch(it -> it instanceof WaitlistClosed && it.saleId().equals(event));
         merchant.awaitStored(event, "CLOSED");
-        var wish = wishes(event).text("/content/0/id");
-        assertThat(grant(event, wish, 1).code()).isEqualTo("WRONG_STATUS");
+        var request = requests(event).text("/content/0/id");
+        assertThat(grant(event, request, 1).code()).isEqualTo("WRONG_STATUS");
         assertUnits(event, 4, 0, 1, 2, 1);
     }
 
@@ -914,7 +914,7 @@ class ReleaseSaleIT {
     @Test
     void more_units_for_a_sold_out_event_go_to_its_queue_first() {
         warehouse.has(wine, 4);
-        var event = merchant.opened(plan().quantity(1).waitingLine());
+        var event = merchant.opened(plan().quantity(1).withWaitlist());
         var guests = Stream.generate(this::newGuest).limit(3).toList();
         guests.forEach(guest -> enter(event, guest));
         var end = TestClock.now().plusSeconds(5_000).truncatedTo(ChronoUnit.MICROS).toString();
@@ -960,7 +960,7 @@ class ReleaseSaleIT {
         merchant.awaitStored(event, "CLOSED");
     }
 
-    // Wishes for more.
+    // Requests for more.
 
     @Test
     void what_an_event_leaves_goes_to_its_wishes_before_it_is_returned() {
@@ -969,13 +969,13 @@ class ReleaseSaleIT {
         for (var guest : guests) {
             var entry = enter(event, guest);
             accept(entry.orderId());
-            wish(event, guest, 2);
+            request(event, guest, 2);
         }
 
         merchant.command(event, "close");
 
-        var first = wished(guests.get(0));
-        var second = wished(guests.get(1));
+        var first = grantedOrder(guests.get(0));
+        var second = grantedOrder(guests.get(1));
         assertThat(first.saleId()).isEqualTo(event);
         assertThat(first.lines()).containsExactly(new OrderLine(wine, 1, PRICE));
         assertThat(first.paymentWindow()).isEqualTo(Duration.ofHours(24));
@@ -985,12 +985,12 @@ class ReleaseSaleIT {
         TestClock.RUNNING.advance(Duration.ofMinutes(1));
         guests.get(1).awaitStatus(second.orderId(), "TIMEOUT");
         assertThat(warehouse.isReturned(event)).isFalse();
-        assertThat(wishes(event).text("/content/0/customerId"))
+        assertThat(requests(event).text("/content/0/customerId"))
                 .isEqualTo(guests.get(2).id().toString());
 
         saga.cancel(second.orderId(), CancelReason.PAYMENT_TIMEOUT);
 
-        var third = wished(guests.get(2));
+        var third = grantedOrder(guests.get(2));
         assertThat(third.lines()).containsExactly(new OrderLine(wine, 1, PRICE));
         saga.cancel(third.orderId(), CancelReason.STOCK_OUT);
         merchant.awaitStored(event, "CLOSED");
@@ -1003,15 +1003,15 @@ class ReleaseSaleIT {
         var event = merchant.opened(plan().quantity(5));
         var guest = newGuest();
         var entry = enter(event, guest);
-        wish(event, guest, 3).expect(200);
-        var early = wishes(event).text("/content/0/id");
+        request(event, guest, 3).expect(200);
+        var early = requests(event).text("/content/0/id");
         assertThat(grant(event, early, 2).code()).isEqualTo("EVENT_NOT_CLOSED");
         withdraw(event, guest);
         accept(entry.orderId());
         merchant.command(event, "close");
         merchant.awaitStored(event, "CLOSED");
-        wish(event, guest, 3);
-        var id = wishes(event).text("/content/0/id");
+        request(event, guest, 3);
+        var id = requests(event).text("/content/0/id");
         assertThat(grant(event, id, 4).code()).isEqualTo("INVALID_REQUEST");
 
         var refusal = inBackground(() -> grant(event, id, 2));
@@ -1034,7 +1034,7 @@ class ReleaseSaleIT {
         assertThat(mine.number("granted")).isEqualTo(2);
         assertThat(mine.orderId()).isEqualTo(placed.orderId());
         assertThat(withdraw(event, guest).code()).isEqualTo("WISH_GRANTED");
-        assertThat(wish(event, guest, 1).code()).isEqualTo("WISH_GRANTED");
+        assertThat(request(event, guest, 1).code()).isEqualTo("WISH_GRANTED");
     }
 
     @Test
@@ -1045,8 +1045,8 @@ class ReleaseSaleIT {
         accept(entry.orderId());
         merchant.command(event, "close");
         merchant.awaitStored(event, "CLOSED");
-        wish(event, guest, 2);
-        var id = wishes(event).text("/content/0/id");
+        request(event, guest, 2);
+        var id = requests(event).text("/content/0/id");
         var unpaid = guest.order(wine, 999).orderId();
 
         var allowed = inBackground(() -> grant(event, id, 2));
@@ -1061,19 +1061,19 @@ class ReleaseSaleIT {
         var guests = Stream.generate(this::newGuest).limit(4).toList();
         guests.forEach(guest -> {
             enter(event, guest);
-            wish(event, guest, 2);
+            request(event, guest, 2);
         });
 
-        wish(event, guests.getFirst(), 3);
+        request(event, guests.getFirst(), 3);
         withdraw(event, guests.get(1)).expect(204);
         jdbc.sql("insert into former_customer (customer_id, left_at) values (:id, now())")
                 .param("id", guests.get(2).id().value())
                 .update();
 
-        assertThat(wish(event, newGuest(), 1).code()).isEqualTo("ENTRY_NOT_FOUND");
+        assertThat(request(event, newGuest(), 1).code()).isEqualTo("ENTRY_NOT_FOUND");
         assertThat(guests.get(1).get("/api/events/" + event + "/wishes/me").number("quantity"))
                 .isZero();
-        assertThat(wishes(event).at("/content").valueStream())
+        assertThat(requests(event).at("/content").valueStream())
                 .extracting(it -> it.get("customerId").asString(), it -> it.get("quantity").asInt())
                 .containsExactly(
                         tuple(guests.getFirst().id().toString(), 3),
@@ -1101,7 +1101,7 @@ class ReleaseSaleIT {
 
     @Test
     void a_paused_event_admits_no_customer_and_resumes_unchanged() {
-        var event = merchant.opened(plan().quantity(1).waitingLine());
+        var event = merchant.opened(plan().quantity(1).withWaitlist());
         var guest = newGuest();
         var waiting = newGuest();
         var entry = enter(event, guest);
@@ -1397,7 +1397,7 @@ class ReleaseSaleIT {
 
     @Test
     void bottles_that_a_winner_cancels_go_to_the_queue_once_the_stock_has_them() {
-        var event = merchant.opened(plan().quantity(3).perCustomer(3).waitingLine());
+        var event = merchant.opened(plan().quantity(3).perCustomer(3).withWaitlist());
         var winner = newGuest();
         var next = newGuest();
         var order = enter(event, winner, 3).orderId();
@@ -1489,7 +1489,7 @@ class ReleaseSaleIT {
                         () -> assertThat(me(event, guest).text("outcome")).isEqualTo("ADMITTED"));
     }
 
-    private Answer wish(SaleId event, Client guest, int quantity) {
+    private Answer request(SaleId event, Client guest, int quantity) {
         var path = "/api/events/" + event + "/wishes/me";
         return guest.put(path, "{\"quantity\":" + quantity + "}");
     }
@@ -1498,22 +1498,22 @@ class ReleaseSaleIT {
         return guest.delete("/api/events/" + event + "/wishes/me");
     }
 
-    private Answer wishes(SaleId event) {
+    private Answer requests(SaleId event) {
         return admin.get("/api/events/" + event + "/wishes");
     }
 
-    private Answer grant(SaleId event, String wish, int quantity) {
-        var path = "/api/events/" + event + "/wishes/" + wish + "/grant";
+    private Answer grant(SaleId event, String request, int quantity) {
+        var path = "/api/events/" + event + "/wishes/" + request + "/grant";
         return admin.post(path, "{\"quantity\":" + quantity + "}");
     }
 
-    private OrderPlaced wished(Client guest) {
-        Predicate<OrderPlaced> isWished =
+    private OrderPlaced grantedOrder(Client guest) {
+        Predicate<OrderPlaced> isGranted =
                 it ->
                         it.customerId().equals(guest.id())
                                 && it.lines().getFirst().unitPrice() != null;
         return awaitAsTimePasses()
-                .until(() -> saga.received(OrderPlaced.class, isWished), it -> !it.isEmpty())
+                .until(() -> saga.received(OrderPlaced.class, isGranted), it -> !it.isEmpty())
                 .getFirst();
     }
 

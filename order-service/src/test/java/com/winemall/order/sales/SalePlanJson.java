@@ -98,7 +98,7 @@ final class SalePlanJson {
         return this;
     }
 
-    SalePlanJson waitingLine() {
+    SalePlanJson withWaitlist() {
         body.put("waitingLine", true);
         return this;
     }

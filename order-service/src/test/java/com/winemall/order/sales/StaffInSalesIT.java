@@ -13,9 +13,9 @@ import com.winemall.contracts.PricedLine;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.Topics;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
-import com.winemall.contracts.order.QueueEvent;
-import com.winemall.contracts.order.QueueEvent.BallotEntryExcluded;
-import com.winemall.contracts.order.QueueEvent.BallotEntryReadmitted;
+import com.winemall.contracts.order.SaleNotice;
+import com.winemall.contracts.order.SaleNotice.BallotEntryExcluded;
+import com.winemall.contracts.order.SaleNotice.BallotEntryReadmitted;
 import com.winemall.order.Answer;
 import com.winemall.order.Client;
 import com.winemall.order.OrderServiceTest;
@@ -39,7 +39,7 @@ class StaffInSalesIT {
 
     @AutoClose private final Shop shop;
     @AutoClose private final Merchant merchant;
-    @AutoClose private final TestTopic<QueueEvent> notices = TestTopic.open(Topics.ORDER_QUEUES);
+    @AutoClose private final TestTopic<SaleNotice> notices = TestTopic.open(Topics.ORDER_QUEUES);
 
     StaffInSalesIT(@LocalServerPort int port, JdbcClient jdbc) {
         shop = new Shop(port);
@@ -176,7 +176,7 @@ class StaffInSalesIT {
 
     @Test
     void the_queue_of_a_release_is_protected_in_the_same_way() {
-        var release = merchant.opened(plan().quantity(1).waitingLine());
+        var release = merchant.opened(plan().quantity(1).withWaitlist());
         var waiting = shop.newStaff("SUPPORT");
         var deciding = shop.newStaff("SUPPORT");
         enter(release, shop.customer).expect(201);

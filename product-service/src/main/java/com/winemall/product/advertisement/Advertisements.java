@@ -9,7 +9,7 @@ import com.winemall.contracts.product.ProductEvent;
 import com.winemall.contracts.product.ProductEvent.AdResumptionRequested;
 import com.winemall.contracts.product.ProductEvent.AdSuspensionRequested;
 import com.winemall.contracts.product.ProductEvent.StockReplenished;
-import com.winemall.product.Titles;
+import com.winemall.product.TitleColumns;
 import com.winemall.product.stock.ProductEvents;
 import com.winemall.product.stock.StockBatch;
 import com.winemall.product.stock.StockWatcher;
@@ -220,7 +220,7 @@ class Advertisements implements StockWatcher, PollingJob {
         static Advertised read(ResultSet row, int number) throws SQLException {
             return new Advertised(
                     new ProductId(row.getObject("product_id", UUID.class)),
-                    Titles.ofJson(row.getString("title")),
+                    TitleColumns.ofJson(row.getString("title")),
                     row.getString("ad_manager_email"));
         }
     }

@@ -196,7 +196,7 @@ class StockInvariants {
     }
 
     @Bean
-    Invariant theQueueIsCountedRight() {
+    Invariant backordersAreCountedRight() {
         return new Invariant(
                 AuditRule.QUEUE_IS_COUNTED,
                 """

@@ -32,10 +32,10 @@ public class DeleteProductHandler {
                     "stock_movement",
                     "stock");
 
-    private final Commitments commitments;
+    private final ProductUsage commitments;
     private final JdbcClient jdbc;
 
-    DeleteProductHandler(Commitments commitments, JdbcClient jdbc) {
+    DeleteProductHandler(ProductUsage commitments, JdbcClient jdbc) {
         this.commitments = commitments;
         this.jdbc = jdbc;
     }
@@ -76,7 +76,7 @@ public class DeleteProductHandler {
                         select product_id from factory_delivery where product_id = any(:ids::uuid[])
                         """,
                         known)
-                .forEach(id -> outcomes.putIfAbsent(id, Outcome.AT_FACTORY));
+                .forEach(id -> outcomes.putIfAbsent(id, Outcome.AT_SUPPLIER));
 
         var unused = known.stream().filter(id -> !outcomes.containsKey(id)).toList();
         if (!unused.isEmpty()) {
@@ -117,6 +117,6 @@ public class DeleteProductHandler {
         /// see the product.
         ORDERED,
         IN_EVENT,
-        AT_FACTORY
+        AT_SUPPLIER
     }
 }

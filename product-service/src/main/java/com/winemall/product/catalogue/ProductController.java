@@ -57,7 +57,7 @@ class ProductController {
     /// Orders of the wines wait while they are changed together, so their number is limited.
     private static final int CHANGED_TOGETHER_MAX = 200;
 
-    private final Commitments commitments;
+    private final ProductUsage commitments;
     private final ProductRows rows;
     private final FormerPrices formerPrices;
     private final Products products;
@@ -73,7 +73,7 @@ class ProductController {
     private final ProductFields changedFields;
 
     ProductController(
-            Commitments commitments,
+            ProductUsage commitments,
             ProductRows rows,
             FormerPrices formerPrices,
             Products products,
@@ -325,7 +325,7 @@ class ProductController {
             case IN_EVENT ->
                     throw new ProblemException(
                             ProductProblem.PRODUCT_IN_EVENT, "Delete the sale event first");
-            case AT_FACTORY ->
+            case AT_SUPPLIER ->
                     throw new ProblemException(
                             ProductProblem.PRODUCT_AT_FACTORY, "Archive it instead");
         }

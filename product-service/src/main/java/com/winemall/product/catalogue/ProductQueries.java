@@ -4,7 +4,7 @@ import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.ProductId;
-import com.winemall.product.Titles;
+import com.winemall.product.TitleColumns;
 import com.winemall.product.vocabulary.CurrentTerms;
 import com.winemall.product.vocabulary.TermLists;
 import com.winemall.settings.ConsumerLaw;
@@ -175,7 +175,7 @@ public class ProductQueries {
         var photos = List.of((String[]) row.getArray("photos").getArray());
         return new Product(
                 new ProductId(row.getObject("id", UUID.class)),
-                Titles.ofJson(row.getString("title")),
+                TitleColumns.ofJson(row.getString("title")),
                 wine,
                 ProductRows.translations(row),
                 row.getObject("price_before", Long.class),

@@ -31,7 +31,7 @@ public class Products {
     private final JdbcClient jdbc;
     private final ApplicationEventPublisher events;
     private final FormerPrices formerPrices;
-    private final Commitments commitments;
+    private final ProductUsage commitments;
 
     Products(
             CatalogueEntries entries,
@@ -39,7 +39,7 @@ public class Products {
             JdbcClient jdbc,
             ApplicationEventPublisher events,
             FormerPrices formerPrices,
-            Commitments commitments) {
+            ProductUsage commitments) {
         this.entries = entries;
         this.entityManager = entityManager;
         this.jdbc = jdbc;

@@ -106,7 +106,7 @@ class ImportReversal {
             case DELETED, UNKNOWN_PRODUCT -> Optional.empty();
             case ORDERED -> Optional.of(Reason.ORDERED);
             case IN_EVENT -> Optional.of(Reason.IN_SALE);
-            case AT_FACTORY -> Optional.of(Reason.REORDERED);
+            case AT_SUPPLIER -> Optional.of(Reason.REORDERED);
         };
     }
 

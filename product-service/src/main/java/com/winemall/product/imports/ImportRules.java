@@ -1,7 +1,7 @@
 package com.winemall.product.imports;
 
 import com.winemall.contracts.ProductId;
-import com.winemall.product.catalogue.Commitments;
+import com.winemall.product.catalogue.ProductUsage;
 import com.winemall.product.catalogue.NewProduct;
 import com.winemall.product.imports.ImportRemark.Code;
 import com.winemall.product.imports.ImportResult.ChangedCell;
@@ -25,7 +25,7 @@ class ImportRules {
     private final Predicate<ProductId> isOfferedOrOrdered;
 
     @Autowired
-    ImportRules(ProductSheet sheet, Commitments commitments) {
+    ImportRules(ProductSheet sheet, ProductUsage commitments) {
         this(sheet, commitments::existFor);
     }
 

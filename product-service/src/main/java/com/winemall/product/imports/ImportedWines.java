@@ -5,7 +5,7 @@ import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.ProductId;
-import com.winemall.product.catalogue.Commitments;
+import com.winemall.product.catalogue.ProductUsage;
 import com.winemall.product.catalogue.NewProduct;
 import com.winemall.product.catalogue.ProductRows;
 import com.winemall.product.imports.KeptWine.Reason;
@@ -30,11 +30,11 @@ class ImportedWines {
     private static final JsonMapper JSON = JsonMapper.shared();
     private static final TypeReference<Map<String, String>> CELLS = new TypeReference<>() {};
 
-    private final Commitments commitments;
+    private final ProductUsage commitments;
     private final JdbcClient jdbc;
     private final ProductRows rows;
 
-    ImportedWines(Commitments commitments, JdbcClient jdbc, ProductRows rows) {
+    ImportedWines(ProductUsage commitments, JdbcClient jdbc, ProductRows rows) {
         this.commitments = commitments;
         this.jdbc = jdbc;
         this.rows = rows;

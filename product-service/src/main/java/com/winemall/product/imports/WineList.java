@@ -5,7 +5,7 @@ import com.winemall.product.imports.ImportRemark.Code;
 import com.winemall.settings.ShopCurrency;
 import com.winemall.spreadsheets.ImportField;
 import com.winemall.spreadsheets.MappedFile;
-import com.winemall.spreadsheets.Sheets;
+import com.winemall.spreadsheets.SpreadsheetReader;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -53,7 +53,7 @@ final class WineList {
 
     /// @param sheet all rows of the file
     WineList(
-            List<Sheets.Row> sheet,
+            List<SpreadsheetReader.Row> sheet,
             MappedFile file,
             ImportOptions options,
             ImportMode mode,
@@ -68,7 +68,7 @@ final class WineList {
         this.overlongRows =
                 sheet.stream()
                         .filter(row -> titles > 0 && row.cells().size() > titles)
-                        .map(Sheets.Row::number)
+                        .map(SpreadsheetReader.Row::number)
                         .collect(Collectors.toSet());
         this.types = new TypeColumns(file, readings);
         this.texts = new TextColumns(file);

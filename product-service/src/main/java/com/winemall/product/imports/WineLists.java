@@ -5,7 +5,7 @@ import com.winemall.spreadsheets.ColumnChoice;
 import com.winemall.spreadsheets.ColumnChoices;
 import com.winemall.spreadsheets.ColumnMapping;
 import com.winemall.spreadsheets.MappedFile;
-import com.winemall.spreadsheets.Sheets;
+import com.winemall.spreadsheets.SpreadsheetReader;
 import com.winemall.starter.web.ProblemException;
 import java.time.Clock;
 import java.util.List;
@@ -33,8 +33,8 @@ class WineLists {
         this.clock = clock;
     }
 
-    static List<Sheets.Row> sheet(byte[] file) {
-        return WooCommerceExport.flattened(Sheets.read(file));
+    static List<SpreadsheetReader.Row> sheet(byte[] file) {
+        return WooCommerceExport.flattened(SpreadsheetReader.read(file));
     }
 
     /// Reads a file by the merchant's choice of columns and answers.
@@ -59,7 +59,7 @@ class WineLists {
     /// Reads a program's file by its titles alone, so that no choice in the console changes what it
     /// means.
     WineList byTitles(byte[] file) {
-        var sheet = Sheets.read(file);
+        var sheet = SpreadsheetReader.read(file);
         return list(
                 sheet,
                 ColumnMapping.read(WineListLayout.BY_TITLES, sheet, ColumnChoice.NONE),
@@ -69,7 +69,7 @@ class WineLists {
     }
 
     private WineList list(
-            List<Sheets.Row> sheet,
+            List<SpreadsheetReader.Row> sheet,
             MappedFile file,
             ImportOptions options,
             ImportMode mode,

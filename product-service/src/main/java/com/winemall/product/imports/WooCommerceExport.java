@@ -1,6 +1,6 @@
 package com.winemall.product.imports;
 
-import com.winemall.spreadsheets.Sheets;
+import com.winemall.spreadsheets.SpreadsheetReader;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -29,7 +29,7 @@ final class WooCommerceExport {
 
     private final List<String> attributes;
 
-    private WooCommerceExport(List<String> titles, List<Sheets.Row> body) {
+    private WooCommerceExport(List<String> titles, List<SpreadsheetReader.Row> body) {
         this.titles = titles;
         this.attributeColumns =
                 IntStream.range(0, titles.size() - 1)
@@ -47,7 +47,7 @@ final class WooCommerceExport {
 
     /// Gives each attribute a column after the last one, and replaces each parent by its
     /// variations. Any other file is returned as it is.
-    static List<Sheets.Row> flattened(List<Sheets.Row> sheet) {
+    static List<SpreadsheetReader.Row> flattened(List<SpreadsheetReader.Row> sheet) {
         if (sheet.isEmpty()
                 || !sheet.getFirst()
                         .cells()
@@ -58,12 +58,12 @@ final class WooCommerceExport {
         var body = sheet.subList(1, sheet.size());
         var export = new WooCommerceExport(head.cells(), body);
         var titles = Stream.concat(head.cells().stream(), export.attributes.stream()).toList();
-        return Stream.concat(Stream.of(new Sheets.Row(head.number(), titles)), export.wines(body))
+        return Stream.concat(Stream.of(new SpreadsheetReader.Row(head.number(), titles)), export.wines(body))
                 .toList();
     }
 
-    private Stream<Sheets.Row> wines(List<Sheets.Row> body) {
-        Map<String, Sheets.Row> parents = new HashMap<>();
+    private Stream<SpreadsheetReader.Row> wines(List<SpreadsheetReader.Row> body) {
+        Map<String, SpreadsheetReader.Row> parents = new HashMap<>();
         for (var row : body) {
             parents.put("id:" + cell(row, "ID"), row);
             parents.put(cell(row, "SKU"), row);
@@ -72,14 +72,14 @@ final class WooCommerceExport {
         var replaced =
                 body.stream()
                         .flatMap(row -> Stream.ofNullable(parents.get(cell(row, "Parent"))))
-                        .map(Sheets.Row::number)
+                        .map(SpreadsheetReader.Row::number)
                         .collect(Collectors.toSet());
         return body.stream()
                 .filter(row -> !replaced.contains(row.number()))
                 .map(row -> completed(row, parents.get(cell(row, "Parent"))));
     }
 
-    private Sheets.Row completed(Sheets.Row row, Sheets.@Nullable Row parent) {
+    private SpreadsheetReader.Row completed(SpreadsheetReader.Row row, SpreadsheetReader.@Nullable Row parent) {
         var cells = cells(row);
         var inherited = parent == null ? List.<String>of() : cells(parent);
         for (int column = 0; column < inherited.size(); column++) {
@@ -93,10 +93,10 @@ final class WooCommerceExport {
             }
         }
         row.cells().stream().skip(titles.size()).forEach(cells::add);
-        return new Sheets.Row(row.number(), cells);
+        return new SpreadsheetReader.Row(row.number(), cells);
     }
 
-    private List<String> cells(Sheets.Row row) {
+    private List<String> cells(SpreadsheetReader.Row row) {
         List<String> cells =
                 new ArrayList<>(Collections.nCopies(titles.size() + attributes.size(), ""));
         for (int column = 0; column < titles.size(); column++) {
@@ -115,7 +115,7 @@ final class WooCommerceExport {
         return cells;
     }
 
-    private String cell(Sheets.Row row, String title) {
+    private String cell(SpreadsheetReader.Row row, String title) {
         return row.cell(titles.indexOf(title));
     }
 }

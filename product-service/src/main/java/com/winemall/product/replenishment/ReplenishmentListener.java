@@ -15,7 +15,7 @@ class ReplenishmentListener extends BatchListener<RequestReplenishment> {
     private final Clock clock;
 
     ReplenishmentListener(Replenishments replenishments, Clock clock) {
-        super(Topics.PRODUCT_REPLENISHMENTS, FactoryCalls.CONSUMER);
+        super(Topics.PRODUCT_REPLENISHMENTS, SupplierCalls.CONSUMER);
         this.replenishments = replenishments;
         this.clock = clock;
     }

@@ -7,11 +7,11 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.ReplenishmentId;
-import com.winemall.product.Titles;
+import com.winemall.product.TitleColumns;
 import com.winemall.product.replenishment.DeliveryController.DeliveryNotice;
 import com.winemall.product.replenishment.Replenishment.Status;
 import com.winemall.product.stock.ReceiveStockHandler.Outcome;
-import com.winemall.product.stock.Shortfall;
+import com.winemall.product.stock.ReorderNeed;
 import com.winemall.starter.IdGenerator;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
@@ -51,7 +51,7 @@ class Replenishments {
     /// @param failedSince a failure after this counts as recent
     /// @return those that were opened
     List<Replenishment> open(
-            List<Shortfall> shortfalls, Instant failedSince, Instant leaseEnd, Instant now) {
+            List<ReorderNeed> shortfalls, Instant failedSince, Instant leaseEnd, Instant now) {
         return jdbc.sql(
                         """
                         insert into replenishment (
@@ -70,8 +70,8 @@ class Replenishments {
                         """
                                 .formatted(COLUMNS))
                 .param("ids", texts(shortfalls, _ -> ids.next()))
-                .param("products", texts(shortfalls, Shortfall::productId))
-                .param("quantities", ints(shortfalls, Shortfall::quantity))
+                .param("products", texts(shortfalls, ReorderNeed::productId))
+                .param("quantities", ints(shortfalls, ReorderNeed::quantity))
                 .param("leaseEnd", utc(leaseEnd))
                 .param("failedSince", utc(failedSince))
                 .param("now", utc(now))
@@ -159,7 +159,7 @@ class Replenishments {
                 .param("now", utc(now))
                 .query((row, _) ->
                         new Failure(
-                                Titles.ofJson(row.getString("title")),
+                                TitleColumns.ofJson(row.getString("title")),
                                 row.getInt("attempts"),
                                 row.getString("stock_manager_email")))
                 .optional();

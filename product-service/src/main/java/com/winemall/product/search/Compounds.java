@@ -1,7 +1,7 @@
 package com.winemall.product.search;
 
 import com.winemall.product.vocabulary.SearchText;
-import com.winemall.product.vocabulary.Sound;
+import com.winemall.product.vocabulary.PhoneticKey;
 import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -20,7 +20,7 @@ final class Compounds {
     /// Returns all terms that [#split] may look up for these words.
     static Set<String> candidates(List<String> words) {
         Set<String> terms = new HashSet<>();
-        for (var word : words.stream().filter(Sound::isKorean).toList()) {
+        for (var word : words.stream().filter(PhoneticKey::isKorean).toList()) {
             var syllables = syllables(word);
             for (int from = 0; from < syllables.size(); from++) {
                 for (int to = end(syllables, from); to >= from + SYLLABLES_MIN; to--) {
@@ -36,7 +36,7 @@ final class Compounds {
     static List<String> split(List<String> words, Set<String> known) {
         List<String> parts = new ArrayList<>();
         for (var word : words) {
-            parts.addAll(Sound.isKorean(word) ? split(syllables(word), 0, known) : List.of(word));
+            parts.addAll(PhoneticKey.isKorean(word) ? split(syllables(word), 0, known) : List.of(word));
         }
         return parts.stream().filter(part -> !part.isEmpty()).distinct().toList();
     }
@@ -62,7 +62,7 @@ final class Compounds {
 
     private static String term(List<String> syllables) {
         var spelling = String.join("", syllables);
-        return SearchText.hasDigit(spelling) ? spelling : Sound.of(spelling);
+        return SearchText.hasDigit(spelling) ? spelling : PhoneticKey.of(spelling);
     }
 
     private static List<String> syllables(String folded) {

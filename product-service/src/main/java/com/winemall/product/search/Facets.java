@@ -51,7 +51,7 @@ class Facets {
     ///
     /// @param selection made without the filter of this facet
     /// @param part only choices with this text in one of their names are returned
-    Choices count(Facet facet, Selection selection, String part, int max) {
+    Choices count(Facet facet, SearchSql selection, String part, int max) {
         var wanted = TermList.key(part);
         Predicate<String> isWanted =
                 name -> wanted.isEmpty() || TermList.key(name).contains(wanted);
@@ -89,14 +89,14 @@ class Facets {
     }
 
     /// Returns the countries of these wines, spelled as the merchant entered them.
-    List<String> enteredCountries(Selection selection) {
+    List<String> enteredCountries(SearchSql selection) {
         return jdbc.sql("select distinct p.country " + selection.sql())
                 .params(selection.parameters())
                 .query((row, _) -> row.getString("country"))
                 .list();
     }
 
-    private List<Choice> ofColumn(String query, Selection selection, Predicate<String> isWanted) {
+    private List<Choice> ofColumn(String query, SearchSql selection, Predicate<String> isWanted) {
         return jdbc
                 .sql(query.formatted(selection.sql(), PRODUCER_NAMES))
                 .params(selection.parameters())
@@ -113,7 +113,7 @@ class Facets {
 
     /// The wines are grouped by all their names together, so that a wine from "Bordeaux, Pauillac"
     /// counts only once for Bordeaux.
-    private List<Choice> ofTerms(TermKind kind, Selection selection, Predicate<String> isWanted) {
+    private List<Choice> ofTerms(TermKind kind, SearchSql selection, Predicate<String> isWanted) {
         var tallies = new Tallies(terms.get().of(kind));
         jdbc.sql(
                         "select %s as names, count(*) as wines %s group by 1"

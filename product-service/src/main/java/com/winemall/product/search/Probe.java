@@ -1,7 +1,7 @@
 package com.winemall.product.search;
 
 import com.winemall.product.vocabulary.SearchText;
-import com.winemall.product.vocabulary.Sound;
+import com.winemall.product.vocabulary.PhoneticKey;
 import com.winemall.product.vocabulary.TermFiles;
 import java.util.ArrayList;
 import java.util.List;
@@ -86,8 +86,8 @@ record Probe(Comparison comparison, String text, Closeness closeness, int points
             probes.add(new Probe(Comparison.PREFIX, word, Closeness.AS_TYPED, 40));
         }
         probes.add(new Probe(Comparison.DESCRIPTION, word, Closeness.DESCRIBED, 5));
-        if (Sound.isKorean(word)) {
-            for (var sound : Sound.soundsBegun(word)) {
+        if (PhoneticKey.isKorean(word)) {
+            for (var sound : PhoneticKey.soundsBegun(word)) {
                 var closeness =
                         sound.length() < TELLING_FROM ? Closeness.BEGINS_ALIKE : Closeness.AS_TYPED;
                 probes.add(new Probe(Comparison.PREFIX, sound, closeness, 30));
@@ -107,8 +107,8 @@ record Probe(Comparison comparison, String text, Closeness closeness, int points
         if (SearchText.hasDigit(word) || word.length() > SearchTerms.LENGTH_MAX) {
             return probes;
         }
-        var sound = Sound.of(word);
-        boolean isKorean = Sound.isKorean(word);
+        var sound = PhoneticKey.of(word);
+        boolean isKorean = PhoneticKey.isKorean(word);
         if (isKorean) {
             probes.add(new Probe(Comparison.EQUAL, sound, Closeness.AS_TYPED, 50));
         }

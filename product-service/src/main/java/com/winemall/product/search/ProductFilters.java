@@ -63,7 +63,7 @@ class ProductFilters {
     /// @param forStaff whether `q` can also be the merchant's own number or a barcode, and whether
     ///   wines that are not published can be found
     /// @param ignored a filter that is not applied, because its other choices are to be counted
-    Selection select(ProductSearch search, boolean forStaff, @Nullable Facet ignored, Instant now) {
+    SearchSql select(ProductSearch search, boolean forStaff, @Nullable Facet ignored, Instant now) {
         var where = new Where();
         var matches = addTyped(where, search, forStaff);
         if (matches != null) {
@@ -87,7 +87,7 @@ class ProductFilters {
                 search.available() == null && search.forSale() == null
                         ? ""
                         : " join stock s on s.product_id = p.id";
-        return new Selection(
+        return new SearchSql(
                 "from product p" + stock + " where true" + where.sql, where.parameters, matches);
     }
 

@@ -1,7 +1,7 @@
 package com.winemall.product.search;
 
 import com.winemall.product.vocabulary.SearchText;
-import com.winemall.product.vocabulary.Sound;
+import com.winemall.product.vocabulary.PhoneticKey;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -38,7 +38,7 @@ final class SearchTerms {
     }
 
     private void put(String term, int weight) {
-        var sound = SearchText.hasDigit(term) ? "" : Sound.of(term);
+        var sound = SearchText.hasDigit(term) ? "" : PhoneticKey.of(term);
         for (var written : List.of(term, sound)) {
             if (!written.isEmpty() && written.length() <= LENGTH_MAX) {
                 weights.merge(written, weight, Math::max);

@@ -1,8 +1,8 @@
 package com.winemall.product.stock;
 
 import com.winemall.contracts.SaleId;
-import com.winemall.product.stock.Taking.FromOrder;
-import com.winemall.product.stock.Taking.FromSale;
+import com.winemall.product.stock.CounterSaleSources.FromOrder;
+import com.winemall.product.stock.CounterSaleSources.FromSale;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -26,7 +26,7 @@ final class CounterSale {
     }
 
     /// @return the units that were not on hand as `unknown`
-    Taking take(int units) {
+    CounterSaleSources take(int units) {
         needed = units;
         int free = upTo(stock.free());
         if (free > 0) {
@@ -37,7 +37,7 @@ final class CounterSale {
         open.forEach(sale -> takeAllotted(sale, allotments.unpromised(sale), false));
         holds.unpaidNewestFirst(stock.productId()).forEach(this::takeHeld);
         open.forEach(this::takePromised);
-        return new Taking(free, sales, orders, List.of(), needed);
+        return new CounterSaleSources(free, sales, orders, List.of(), needed);
     }
 
     private void takeEarmarked(Earmark earmark) {

@@ -82,7 +82,7 @@ final class Earmarks {
         for (var earmark : missing) {
             int units = Math.min(earmark.missing(), stock.free());
             if (units > 0) {
-                stock.holdForQueue(units);
+                stock.holdForBackorder(units);
                 add(earmark, units);
             }
         }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// @param saleId the sale that the units belong to
 /// @param title of the product when it was reserved; absent if there is no such product
 /// @param unitPrice in minor units, when it was reserved
-/// @param fromQueue whether the order is or was queued for stock
+/// @param isBackorder whether the order is or was queued for stock
 public record Hold(
         OrderId orderId,
         ProductId productId,
@@ -30,7 +30,7 @@ public record Hold(
         int quantity,
         @Nullable LocalizedText title,
         long unitPrice,
-        boolean fromQueue,
+        boolean isBackorder,
         State state) {
 
     Hold to(State next) {
@@ -70,7 +70,7 @@ public record Hold(
                 units,
                 newTitle,
                 price,
-                fromQueue,
+                isBackorder,
                 next);
     }
 

@@ -6,5 +6,5 @@ import com.winemall.contracts.ProductId;
 public interface MovementAuthors {
 
     /// Call it in the transaction that has stored the movement.
-    void note(ProductId productId, Movement.Kind kind, String reference, String name);
+    void note(ProductId productId, StockMovement.Kind kind, String reference, String name);
 }

@@ -46,7 +46,7 @@ public class ReceiveStockHandler {
 
     private Optional<Outcome> receiveFor(
             SaleId saleId, StockBatch batch, ProductId productId, int quantity, String reference) {
-        if (stocks.isInLedger(productId, Movement.Kind.RECEIVED, reference)) {
+        if (stocks.isInLedger(productId, StockMovement.Kind.RECEIVED, reference)) {
             return Optional.of(Outcome.COUNTED_BEFORE);
         }
         return batch.receiveFor(saleId, productId, quantity, reference)
@@ -56,7 +56,7 @@ public class ReceiveStockHandler {
 
     private Outcome receive(StockBatch batch, ProductId productId, int quantity, String reference) {
         // With the stock locked, two receipts of one reference cannot both be new.
-        if (stocks.isInLedger(productId, Movement.Kind.RECEIVED, reference)) {
+        if (stocks.isInLedger(productId, StockMovement.Kind.RECEIVED, reference)) {
             return Outcome.COUNTED_BEFORE;
         }
         batch.receive(productId, quantity, reference);

@@ -65,8 +65,8 @@ final class ReservationReplies {
         }
         var reserved =
                 lines.stream().map(it -> pricedLine(it, stocks.get(it.productId()))).toList();
-        boolean fromQueue = lines.stream().anyMatch(Hold::fromQueue);
-        return new StockReserved(commandId, orderId, reserved, fromQueue, heldUntil);
+        boolean isBackorder = lines.stream().anyMatch(Hold::isBackorder);
+        return new StockReserved(commandId, orderId, reserved, isBackorder, heldUntil);
     }
 
     /// The reply for a queued order that has moved up.
@@ -75,7 +75,7 @@ final class ReservationReplies {
     }
 
     /// What has become of a queued order: it has got its units, or waited too long.
-    static StockReply ofQueued(Hold hold, Stock stock) {
+    static StockReply ofBackorder(Hold hold, Stock stock) {
         return of(hold.commandId(), hold.orderId(), List.of(hold), Map.of(hold.productId(), stock));
     }
 

@@ -53,10 +53,10 @@ final class Reservations {
             // Only the sale's allotment is too small, so nothing is reordered. The order does not
             // join the product's queue, because sales have queues of their own.
             refuse(command, wanted, CancelReason.STOCK_OUT);
-        } else if (command.whenOutOfStock() == WhenOutOfStock.RESERVE && wanted.size() == 1) {
+        } else if (command.whenOutOfStock() == WhenOutOfStock.BACKORDER && wanted.size() == 1) {
             // An order that joins the queue triggers a reorder only if no units are left for sale.
             tooLow.stream().filter(stock -> stock.available() == 0).forEach(Stock::markShort);
-            joinQueue(command, wanted);
+            addBackorder(command, wanted);
         } else {
             tooLow.forEach(Stock::markShort);
             refuse(command, wanted, CancelReason.STOCK_OUT);
@@ -102,10 +102,10 @@ final class Reservations {
         return sale == null ? stock(productId).unclaimed() : allotments.left(sale, productId);
     }
 
-    private void joinQueue(ReserveStock command, Map<ProductId, Integer> wanted) {
+    private void addBackorder(ReserveStock command, Map<ProductId, Integer> wanted) {
         wanted.forEach((productId, quantity) -> {
             var stock = stock(productId);
-            long sequence = stock.joinQueue();
+            long sequence = stock.addBackorder();
             holds.put(
                     newHold(
                             command,

@@ -23,7 +23,7 @@ final class Restoration {
     private final Allotments allotments;
     private final OrderHolds holds;
     private final Returns returns;
-    private final List<Movement> movements;
+    private final List<StockMovement> movements;
     private final List<OrderLine> sold = new ArrayList<>();
     private final List<OrderLine> takenBack = new ArrayList<>();
     private final List<OrderLine> missing = new ArrayList<>();
@@ -37,7 +37,7 @@ final class Restoration {
             Allotments allotments,
             OrderHolds holds,
             Returns returns,
-            List<Movement> movements) {
+            List<StockMovement> movements) {
         this.command = command;
         this.now = now;
         this.stocks = stocks;
@@ -69,7 +69,7 @@ final class Restoration {
                     sellAnew(stock, line);
                 }
                 case State.Waiting _ -> {
-                    stock.leaveQueue(hold);
+                    stock.removeBackorder(hold);
                     holds.put(hold.to(new State.Released()));
                     sellAnew(stock, line);
                 }
@@ -109,7 +109,7 @@ final class Restoration {
         }
         SaleId sale = inAllotment(stock) >= units ? saleOf(stock) : null;
         if (sale == null) {
-            stock.holdForQueue(units);
+            stock.holdForBackorder(units);
         } else {
             allotments.draw(sale, units);
         }
@@ -127,7 +127,7 @@ final class Restoration {
                         false,
                         new State.Committed(now, 0, line.writtenOff()));
         holds.put(hold);
-        movements.add(Movement.of(hold, Movement.Kind.SOLD, -units));
+        movements.add(StockMovement.of(hold, StockMovement.Kind.SOLD, -units));
         note(sold, line, units);
     }
 
@@ -140,7 +140,7 @@ final class Restoration {
             int units = hold.paidUnits();
             holds.put(hold.to(new State.Returned(hold.writtenOff())));
             stock.takeBack(units);
-            movements.add(Movement.of(hold, Movement.Kind.RETURNED, units));
+            movements.add(StockMovement.of(hold, StockMovement.Kind.RETURNED, units));
             returns.giveBack(hold, units);
         }
     }

@@ -20,19 +20,19 @@ final class Returns {
     private final Map<ProductId, Stock> stocks;
     private final Allotments allotments;
     private final OrderHolds holds;
-    private final ReservationQueue queue;
-    private final List<Movement> movements;
+    private final BackorderQueue backorders;
+    private final List<StockMovement> movements;
 
     Returns(
             Map<ProductId, Stock> stocks,
             Allotments allotments,
             OrderHolds holds,
-            ReservationQueue queue,
-            List<Movement> movements) {
+            BackorderQueue backorders,
+            List<StockMovement> movements) {
         this.stocks = stocks;
         this.allotments = allotments;
         this.holds = holds;
-        this.queue = queue;
+        this.backorders = backorders;
         this.movements = movements;
     }
 
@@ -50,7 +50,7 @@ final class Returns {
                                 ? hold.to(new State.Released())
                                 : hold.keeping(left.quantity()));
                 giveBack(hold, hold.quantity() - left.quantity());
-                queue.serve(stock(hold.productId()));
+                backorders.serve(stock(hold.productId()));
             } else if (hold.state() instanceof State.Committed before) {
                 takeBack(command, hold, before, before.reduced(hold.quantity(), left));
             }
@@ -69,14 +69,14 @@ final class Returns {
             stock.takeBack(units);
             giveBack(hold, units);
             movements.add(
-                    new Movement(
+                    new StockMovement(
                             hold.productId(),
-                            Movement.Kind.RETURNED,
+                            StockMovement.Kind.RETURNED,
                             units,
                             command.commandId().value()));
         }
         // Units that are written off may end a shortage, too.
-        queue.serve(stock(hold.productId()));
+        backorders.serve(stock(hold.productId()));
     }
 
     /// The saga also releases a reservation whose answer it never received, so there may be no
@@ -119,10 +119,10 @@ final class Returns {
         if (units > 0) {
             var stock = stock(hold.productId());
             stock.takeBack(units);
-            movements.add(Movement.of(hold, Movement.Kind.RETURNED, units));
+            movements.add(StockMovement.of(hold, StockMovement.Kind.RETURNED, units));
             giveBack(hold, units);
         }
-        queue.serve(stock(hold.productId()));
+        backorders.serve(stock(hold.productId()));
     }
 
     private static int writtenOff(ReturnStock command, ProductId productId) {
@@ -136,13 +136,13 @@ final class Returns {
             case State.Held _ -> {
                 holds.put(hold.to(new State.Released()));
                 giveBack(hold, hold.quantity());
-                queue.serve(stock(hold.productId()));
+                backorders.serve(stock(hold.productId()));
             }
             case State.Waiting _ -> {
                 var stock = stock(hold.productId());
-                stock.leaveQueue(hold);
+                stock.removeBackorder(hold);
                 holds.put(hold.to(new State.Released()));
-                queue.serve(stock);
+                backorders.serve(stock);
             }
             // These holds have already ended, so there is nothing to give back.
             case State.Refused _,

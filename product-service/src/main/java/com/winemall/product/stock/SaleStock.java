@@ -30,19 +30,19 @@ final class SaleStock {
     private final Allotments allotments;
     private final Earmarks earmarks;
     private final Shortages shortages;
-    private final ReservationQueue queue;
+    private final BackorderQueue backorders;
 
     SaleStock(
             Map<ProductId, Stock> stocks,
             Allotments allotments,
             Earmarks earmarks,
             Shortages shortages,
-            ReservationQueue queue) {
+            BackorderQueue backorders) {
         this.stocks = stocks;
         this.allotments = allotments;
         this.earmarks = earmarks;
         this.shortages = shortages;
-        this.queue = queue;
+        this.backorders = backorders;
     }
 
     AllotmentReply earmark(EarmarkStock command) {
@@ -173,14 +173,14 @@ final class SaleStock {
         if (due > 0) {
             shortages.take(
                     stock,
-                    new Movement(
+                    new StockMovement(
                             units.productId(),
-                            Movement.Kind.CORRECTED,
+                            StockMovement.Kind.CORRECTED,
                             -due,
                             saleId + "/written-off/" + inLedger,
                             Objects.requireNonNullElse(reason, WRITTEN_OFF)));
         }
-        queue.serve(stock);
+        backorders.serve(stock);
     }
 
     AllotmentReply takeBack(ReturnAllotment command) {
@@ -190,27 +190,27 @@ final class SaleStock {
         var open = allotments.open(command.saleId());
         var reply = allotments.close(command);
         endEarmark(command.saleId());
-        var transferTo = command.heir();
+        var targetRelease = command.heir();
         if (open != null) {
-            passOn(open.units().productId(), open.rest(), transferTo);
+            passOn(open.units().productId(), open.rest(), targetRelease);
         }
-        return transferTo == null
+        return targetRelease == null
                 ? reply
                 : new AllotmentReturned(
-                        reply.commandId(), reply.saleId(), reply.quantity(), unitsOf(transferTo));
+                        reply.commandId(), reply.saleId(), reply.quantity(), unitsOf(targetRelease));
     }
 
     /// Transfers the rest of an allotment to another sale, or releases it if no sale can take it.
     /// The other sale gets the units ahead of the queue, so that they are never on the shelf in
     /// between.
-    private void passOn(ProductId productId, int units, @Nullable SaleId transferTo) {
-        if (transferTo == null || units == 0 || !sells(transferTo, productId)) {
+    private void passOn(ProductId productId, int units, @Nullable SaleId targetRelease) {
+        if (targetRelease == null || units == 0 || !sells(targetRelease, productId)) {
             release(productId, units);
             return;
         }
         var stock = StockBatch.loaded(stocks, productId);
         stock.release(units);
-        keep(transferTo, stock, units);
+        keep(targetRelease, stock, units);
     }
 
     private int unitsOf(SaleId saleId) {
@@ -223,7 +223,7 @@ final class SaleStock {
     /// Sets free units aside for a planned or open sale, ahead of the queue and of other sales.
     void keep(SaleId saleId, Stock stock, int units) {
         var earmark = earmarks.of(saleId);
-        stock.holdForQueue(units);
+        stock.holdForBackorder(units);
         earmarks.add(
                 earmark == null
                         ? new Earmark(
@@ -264,7 +264,7 @@ final class SaleStock {
         if (units > 0) {
             var stock = StockBatch.loaded(stocks, productId);
             stock.release(units);
-            queue.serve(stock);
+            backorders.serve(stock);
         }
     }
 }

@@ -30,14 +30,14 @@ public class SellAtCounterHandler {
     }
 
     /// @param reference of the sale; the same one again takes nothing
-    public Optional<Taking> handle(ProductId productId, int units, String reference) {
-        return take(new Movement(productId, Movement.Kind.COUNTER, -units, reference));
+    public Optional<CounterSaleSources> handle(ProductId productId, int units, String reference) {
+        return take(new StockMovement(productId, StockMovement.Kind.COUNTER, -units, reference));
     }
 
     /// Takes units that a count has not found, in the same order as those of a sale.
-    public Optional<Taking> writeOff(
+    public Optional<CounterSaleSources> writeOff(
             ProductId productId, int units, String reference, String reason) {
-        return take(new Movement(productId, Movement.Kind.CORRECTED, -units, reference, reason));
+        return take(new StockMovement(productId, StockMovement.Kind.CORRECTED, -units, reference, reason));
     }
 
     /// See [StockBatch#returnToCounter].
@@ -52,18 +52,18 @@ public class SellAtCounterHandler {
     }
 
     /// Returns what a sale would take now.
-    public Optional<Taking> preview(ProductId productId, int units) {
+    public Optional<CounterSaleSources> preview(ProductId productId, int units) {
         return lock(productId)
                 .map(batch -> batch.sellAtCounter(productId, units, "preview").withOffers(items));
     }
 
-    private Optional<Taking> take(Movement loss) {
+    private Optional<CounterSaleSources> take(StockMovement loss) {
         return lock(loss.productId()).map(batch -> takeOnce(batch, loss));
     }
 
-    private Taking takeOnce(StockBatch batch, Movement loss) {
+    private CounterSaleSources takeOnce(StockBatch batch, StockMovement loss) {
         if (stocks.isInLedger(loss.productId(), loss.kind(), loss.reference())) {
-            return Taking.NOTHING;
+            return CounterSaleSources.NOTHING;
         }
         var taking = batch.take(loss);
         changes.store(batch);

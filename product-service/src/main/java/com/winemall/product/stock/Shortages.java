@@ -4,7 +4,7 @@ import com.winemall.contracts.CommandId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.reply.ShortageChanged;
-import com.winemall.product.stock.Taking.FromOrder;
+import com.winemall.product.stock.CounterSaleSources.FromOrder;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -26,7 +26,7 @@ final class Shortages {
     private final Allotments allotments;
     private final Earmarks earmarks;
     private final OrderHolds holds;
-    private final List<Movement> movements;
+    private final List<StockMovement> movements;
     private final Map<ProductId, ShortageChanged> notices = new LinkedHashMap<>();
 
     /// The paid holds that are not sent, the newest first, as they were when they were last
@@ -38,7 +38,7 @@ final class Shortages {
             Allotments allotments,
             Earmarks earmarks,
             OrderHolds holds,
-            List<Movement> movements) {
+            List<StockMovement> movements) {
         this.now = now;
         this.allotments = allotments;
         this.earmarks = earmarks;
@@ -66,22 +66,22 @@ final class Shortages {
     }
 
     /// Takes the units of a loss from those on hand, and then from paid orders, and books it.
-    Taking take(Stock stock, Movement loss) {
+    CounterSaleSources take(Stock stock, StockMovement loss) {
         var onHand = takeOnHand(stock, -loss.quantity());
         var paid = lacking(stock, stock.missing(), onHand.unknown());
         int unknown = onHand.unknown() - sum(paid);
         if (unknown > 0) {
             movements.add(
-                    new Movement(
+                    new StockMovement(
                             stock.productId(),
-                            Movement.Kind.CORRECTED,
+                            StockMovement.Kind.CORRECTED,
                             unknown,
-                            Movement.FOUND + loss.kind() + "/" + loss.reference(),
+                            StockMovement.FOUND + loss.kind() + "/" + loss.reference(),
                             NOT_IN_BOOKS));
         }
         book(stock, sum(paid));
         movements.add(loss);
-        return new Taking(onHand.free(), onHand.sales(), onHand.unpaidOrders(), paid, unknown);
+        return new CounterSaleSources(onHand.free(), onHand.sales(), onHand.unpaidOrders(), paid, unknown);
     }
 
     /// Lowers the deficit by the units that have come in or are no longer owed, and finds the
@@ -104,11 +104,11 @@ final class Shortages {
                 WRITTEN_OFF);
         book(stock, takeOnHand(stock, stock.missing()).unknown() - stock.missing());
         var lacking = lacking(stock, 0, stock.missing());
-        forgive(stock, stock.missing() - sum(lacking), Movement.FOUND, NOT_IN_BOOKS);
+        forgive(stock, stock.missing() - sum(lacking), StockMovement.FOUND, NOT_IN_BOOKS);
         announce(stock, lacking.stream().map(FromOrder::orderId).toList());
     }
 
-    private Taking takeOnHand(Stock stock, int units) {
+    private CounterSaleSources takeOnHand(Stock stock, int units) {
         return new CounterSale(stock, allotments, earmarks, holds).take(units);
     }
 
@@ -133,9 +133,9 @@ final class Shortages {
         if (units > 0) {
             book(stock, -units);
             movements.add(
-                    new Movement(
+                    new StockMovement(
                             stock.productId(),
-                            Movement.Kind.CORRECTED,
+                            StockMovement.Kind.CORRECTED,
                             units,
                             prefix + reference(stock),
                             reason));
@@ -146,8 +146,8 @@ final class Shortages {
         if (moreMissing != 0) {
             stock.setDeficit(stock.deficit().plus(moreMissing));
             movements.add(
-                    new Movement(
-                            stock.productId(), Movement.Kind.SHORT, moreMissing, reference(stock)));
+                    new StockMovement(
+                            stock.productId(), StockMovement.Kind.SHORT, moreMissing, reference(stock)));
         }
     }
 

@@ -18,10 +18,10 @@ public final class Stock {
     private final ProductId productId;
     private final LocalizedText title;
     private final long price;
-    private final @Nullable Reorder reorder;
+    private final @Nullable ReorderPolicy reorder;
     private final int availableBefore;
     private final long versionBefore;
-    private final Deque<Hold> queue = new ArrayDeque<>();
+    private final Deque<Hold> backorders = new ArrayDeque<>();
 
     private int packSize = 1;
     private int bottleMl = 750;
@@ -55,7 +55,7 @@ public final class Stock {
             boolean forSale,
             long lastSequence,
             long version,
-            @Nullable Reorder reorder) {
+            @Nullable ReorderPolicy reorder) {
         this.productId = productId;
         this.title = title;
         this.price = price;
@@ -113,8 +113,8 @@ public final class Stock {
     }
 
     /// Adds the first orders of the queue.
-    public void loadQueue(Collection<Hold> head) {
-        queue.addAll(head);
+    public void loadBackorders(Collection<Hold> head) {
+        backorders.addAll(head);
     }
 
     /// Units that a new order can have. Units that were free when the queue began stay for sale.
@@ -161,14 +161,14 @@ public final class Stock {
     /// Returns what to order from the factory. More is ordered if a reservation was refused, if the
     /// last unit was sold while orders are queued, or if the units have changed and are at or below
     /// the reorder point.
-    Optional<Shortfall> shortfall() {
+    Optional<ReorderNeed> shortfall() {
         if (reorder == null || !forSale) {
             return Optional.empty();
         }
         boolean low = (unitsChanged || reviewed) && available() <= reorder.point();
-        boolean queueIsShort = isDepleted() && waiting > 0;
-        return isShort || low || queueIsShort
-                ? Optional.of(new Shortfall(productId, reorder.quantity()))
+        boolean backordersAreShort = isDepleted() && waiting > 0;
+        return isShort || low || backordersAreShort
+                ? Optional.of(new ReorderNeed(productId, reorder.quantity()))
                 : Optional.empty();
     }
 
@@ -204,7 +204,7 @@ public final class Stock {
     }
 
     /// Holds units for the first order of the queue: those kept for it, then those still for sale.
-    void holdForQueue(int quantity) {
+    void holdForBackorder(int quantity) {
         take(quantity);
         openUnits = Math.min(openUnits, free());
     }
@@ -268,7 +268,7 @@ public final class Stock {
     }
 
     /// @return the order's sequence in the queue
-    long joinQueue() {
+    long addBackorder() {
         if (waiting == 0) {
             openUnits = free();
         }
@@ -277,15 +277,15 @@ public final class Stock {
         return ++lastSequence;
     }
 
-    void leaveQueue(Hold hold) {
+    void removeBackorder(Hold hold) {
         waiting--;
-        queue.removeIf(known -> known.orderId().equals(hold.orderId()));
+        backorders.removeIf(known -> known.orderId().equals(hold.orderId()));
         changed = true;
     }
 
     /// The first order of the queue, if it is loaded.
     @Nullable Hold head() {
-        return queue.peek();
+        return backorders.peek();
     }
 
     public ProductId productId() {

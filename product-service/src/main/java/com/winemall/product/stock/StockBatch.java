@@ -55,11 +55,11 @@ public final class StockBatch {
     private final Earmarks earmarks;
     private final SaleStock saleStock;
     private final OrderHolds holds;
-    private final ReservationQueue queue;
+    private final BackorderQueue backorders;
     private final Reservations reservations;
     private final Shortages shortages;
     private final Returns returns;
-    private final List<Movement> movements = new ArrayList<>();
+    private final List<StockMovement> movements = new ArrayList<>();
 
     /// @param now the time of all changes
     /// @param stocks locked by the caller
@@ -79,14 +79,14 @@ public final class StockBatch {
         this.holds = new OrderHolds(holds);
         this.earmarks = new Earmarks(earmarks);
         this.shortages = new Shortages(now, this.allotments, this.earmarks, this.holds, movements);
-        this.queue = new ReservationQueue(shortages, now, this.holds, this.earmarks);
+        this.backorders = new BackorderQueue(shortages, now, this.holds, this.earmarks);
         this.saleStock =
-                new SaleStock(this.stocks, this.allotments, this.earmarks, shortages, queue);
+                new SaleStock(this.stocks, this.allotments, this.earmarks, shortages, backorders);
         this.reservations = new Reservations(now, this.stocks, this.allotments, this.holds);
-        this.returns = new Returns(this.stocks, this.allotments, this.holds, this.queue, movements);
+        this.returns = new Returns(this.stocks, this.allotments, this.holds, this.backorders, movements);
         stocks.forEach(stock -> this.stocks.put(stock.productId(), stock));
         expired.forEach(hold -> returns.giveBack(hold, hold.quantity()));
-        this.stocks.values().forEach(queue::serve);
+        this.stocks.values().forEach(backorders::serve);
     }
 
     /// Adds the holds of paid orders that are still in the shop. They are needed, before any
@@ -121,7 +121,7 @@ public final class StockBatch {
     public RestoreStock.Outcome handle(RestoreStock command) {
         var outcome =
                 new Restoration(command, now, stocks, allotments, holds, returns, movements).run();
-        stocks.values().forEach(queue::serve);
+        stocks.values().forEach(backorders::serve);
         return outcome;
     }
 
@@ -161,8 +161,8 @@ public final class StockBatch {
     public void receive(ProductId productId, int quantity, String reference) {
         var stock = stock(productId);
         stock.receive(quantity);
-        movements.add(new Movement(productId, Movement.Kind.RECEIVED, quantity, reference));
-        queue.serve(stock);
+        movements.add(new StockMovement(productId, StockMovement.Kind.RECEIVED, quantity, reference));
+        backorders.serve(stock);
     }
 
     /// Adds received units that are meant for a sale.
@@ -175,7 +175,7 @@ public final class StockBatch {
         }
         var stock = stock(productId);
         stock.receive(quantity);
-        movements.add(new Movement(productId, Movement.Kind.RECEIVED, quantity, reference));
+        movements.add(new StockMovement(productId, StockMovement.Kind.RECEIVED, quantity, reference));
         shortages.settle(stock);
         saleStock.keep(saleId, stock, Math.min(quantity, stock.free()));
         return true;
@@ -191,16 +191,16 @@ public final class StockBatch {
             return false;
         }
         movements.add(
-                new Movement(productId, Movement.Kind.CORRECTED, quantity, reference, reason));
-        queue.serve(stock);
+                new StockMovement(productId, StockMovement.Kind.CORRECTED, quantity, reference, reason));
+        backorders.serve(stock);
         return true;
     }
 
     /// Records a sale at the counter. The batch must have all claims to the product's units.
     ///
     /// @param reference of the sale, which the caller knows to be new
-    public Taking sellAtCounter(ProductId productId, int units, String reference) {
-        return take(new Movement(productId, Movement.Kind.COUNTER, -units, reference));
+    public CounterSaleSources sellAtCounter(ProductId productId, int units, String reference) {
+        return take(new StockMovement(productId, StockMovement.Kind.COUNTER, -units, reference));
     }
 
     /// Adds units that a till reports, such as those of a voided sale. They first undo the units
@@ -212,23 +212,23 @@ public final class StockBatch {
         var stock = stock(productId);
         int undone = Math.clamp(found, 0, units);
         stock.receive(units - undone);
-        var kind = Movement.Kind.CORRECTED;
-        movements.add(new Movement(productId, kind, units, reference, "Reported by a till"));
+        var kind = StockMovement.Kind.CORRECTED;
+        movements.add(new StockMovement(productId, kind, units, reference, "Reported by a till"));
         if (undone > 0) {
             var reason = "The till had sold more than the books said";
             movements.add(
-                    new Movement(productId, kind, -undone, Movement.FOUND + reference, reason));
+                    new StockMovement(productId, kind, -undone, StockMovement.FOUND + reference, reason));
         }
-        queue.serve(stock);
+        backorders.serve(stock);
     }
 
-    Taking take(Movement loss) {
+    CounterSaleSources take(StockMovement loss) {
         if (loss.quantity() >= 0) {
             throw new IllegalArgumentException(loss + " takes no units");
         }
         var stock = stock(loss.productId());
         var taking = shortages.take(stock, loss);
-        queue.serve(stock);
+        backorders.serve(stock);
         return taking;
     }
 
@@ -255,7 +255,7 @@ public final class StockBatch {
         for (var hold : lines) {
             if (hold.state() instanceof State.Held(var until)) {
                 stock(hold.productId()).sell(hold.quantity());
-                movements.add(Movement.of(hold, Movement.Kind.SOLD, -hold.quantity()));
+                movements.add(StockMovement.of(hold, StockMovement.Kind.SOLD, -hold.quantity()));
                 var paid = hold.to(new State.Committed(until, 0, 0));
                 holds.put(paid);
                 shortages.add(paid);
@@ -317,7 +317,7 @@ public final class StockBatch {
         return notices;
     }
 
-    public List<Movement> movements() {
+    public List<StockMovement> movements() {
         return movements;
     }
 
@@ -328,7 +328,7 @@ public final class StockBatch {
                 holds.changed().stream()
                         .filter(hold -> hold.state() instanceof State.Taken)
                         .map(hold -> new StockTaken(hold.commandId(), hold.orderId()));
-        return Stream.concat(queue.announcements().stream(), taken).toList();
+        return Stream.concat(backorders.announcements().stream(), taken).toList();
     }
 
     /// Events about products, for the outbox. Availability is compared before and after the whole
@@ -343,7 +343,7 @@ public final class StockBatch {
     }
 
     /// Products to order from the factory.
-    public List<Shortfall> shortfalls() {
+    public List<ReorderNeed> shortfalls() {
         return stocks.values().stream().flatMap(stock -> stock.shortfall().stream()).toList();
     }
 

@@ -35,7 +35,7 @@ public interface Stocks {
 
     void store(StockBatch batch);
 
-    boolean isInLedger(ProductId productId, Movement.Kind kind, String reference);
+    boolean isInLedger(ProductId productId, StockMovement.Kind kind, String reference);
 
     /// Products with expired holds, with expired waits, with a short order that was sent, or with
     /// enough free units for the first order of their queue.

@@ -95,7 +95,7 @@ public final class TermList {
     /// sound, so that 카베르네 and 까베르네 are the same name.
     public static String key(String name) {
         var joined = SAINT.matcher(SearchText.folded(name)).replaceAll("saint").replace(" ", "");
-        return Sound.isKorean(joined) ? Sound.of(joined) : joined;
+        return PhoneticKey.isKorean(joined) ? PhoneticKey.of(joined) : joined;
     }
 
     public List<Term> all() {
@@ -195,7 +195,7 @@ public final class TermList {
     ///
     /// @param begun folded, without blanks
     public List<Term> beginningWith(String begun) {
-        var keys = Sound.isKorean(begun) ? Sound.soundsBegun(begun) : List.of(begun);
+        var keys = PhoneticKey.isKorean(begun) ? PhoneticKey.soundsBegun(begun) : List.of(begun);
         return byName.entrySet().stream()
                 .filter(name -> keys.stream().anyMatch(name.getKey()::startsWith))
                 .sorted(Map.Entry.comparingByKey(SHORTER_FIRST))

@@ -206,14 +206,14 @@ class AllotmentSimulation {
             return switch (random.nextInt(8)) {
                 case 0 -> Asked.reserve(id, null, new OrderLine(wine(number % WINES), quantity));
                 case 1, 2 ->
-                        Asked.reserveOrQueue(
+                        Asked.reserveOrBackorder(
                                 id,
                                 null,
                                 NOON.plusSeconds(random.nextInt(3_000)),
                                 new OrderLine(wine(number % WINES), quantity));
                 case 3 -> Asked.reserve(id, event, new OrderLine(wine(number % WINES), quantity));
                 case 4 ->
-                        Asked.reserveOrQueue(
+                        Asked.reserveOrBackorder(
                                 id, event, Instant.MAX, new OrderLine(wineOf(event), quantity));
                 default -> Asked.reserve(id, event, new OrderLine(wineOf(event), quantity));
             };

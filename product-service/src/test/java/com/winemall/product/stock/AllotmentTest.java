@@ -4,7 +4,7 @@ import static com.winemall.product.stock.Asked.HOLD;
 import static com.winemall.product.stock.Asked.commit;
 import static com.winemall.product.stock.Asked.release;
 import static com.winemall.product.stock.Asked.reserve;
-import static com.winemall.product.stock.Asked.reserveOrQueue;
+import static com.winemall.product.stock.Asked.reserveOrBackorder;
 import static com.winemall.product.stock.Asked.returnAllotment;
 import static com.winemall.product.stock.Asked.takeBack;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -62,7 +62,7 @@ class AllotmentTest {
     void broken_units_leave_the_stock_without_reaching_the_queue() {
         stocks.put(ALMAVIVA, 6);
         allot(EVENT, ALMAVIVA, 6);
-        handle(reserveOrQueue(order(1), null, TOMORROW, units(ALMAVIVA, 1)));
+        handle(reserveOrBackorder(order(1), null, TOMORROW, units(ALMAVIVA, 1)));
 
         assertThat(List.of(reduce(0, 2), reduce(0, 2), reduce(0, 1))).containsOnly(2);
 
@@ -70,7 +70,7 @@ class AllotmentTest {
         assertThat(stocks.allotted(ALMAVIVA)).isEqualTo(4);
         assertThat(stocks.announcements()).isEmpty();
         assertThat(stocks.movements())
-                .extracting(Movement::quantity, Movement::reason)
+                .extracting(StockMovement::quantity, StockMovement::reason)
                 .containsExactly(tuple(-2, "broken"));
     }
 
@@ -126,9 +126,9 @@ class AllotmentTest {
     @Test
     void missing_units_come_after_earlier_reservations_and_before_later_ones() {
         stocks.put(ALMAVIVA, 0);
-        handle(reserveOrQueue(order(1), null, TOMORROW, units(ALMAVIVA, 1)));
+        handle(reserveOrBackorder(order(1), null, TOMORROW, units(ALMAVIVA, 1)));
         assertThat(earmark(ALMAVIVA, 4, 1)).isZero();
-        handle(reserveOrQueue(order(2), null, TOMORROW, units(ALMAVIVA, 1)));
+        handle(reserveOrBackorder(order(2), null, TOMORROW, units(ALMAVIVA, 1)));
 
         receive(ALMAVIVA, 3);
         assertThat(stocks.announcements())
@@ -242,7 +242,7 @@ class AllotmentTest {
     @Test
     void an_event_does_not_get_units_kept_for_the_queue() {
         stocks.put(ALMAVIVA, 3);
-        handle(reserveOrQueue(order(1), null, TOMORROW, units(ALMAVIVA, 6)));
+        handle(reserveOrBackorder(order(1), null, TOMORROW, units(ALMAVIVA, 6)));
         receive(ALMAVIVA, 2);
 
         assertThat(allot(EVENT, ALMAVIVA, 4)).isEqualTo(rejected(EVENT, 1, 4, 3));
@@ -333,7 +333,7 @@ class AllotmentTest {
         stocks.put(ALMAVIVA, 100);
         allot(EVENT, ALMAVIVA, 2);
 
-        var reply = handle(reserveOrQueue(order(1), EVENT, TOMORROW, units(ALMAVIVA, 3)));
+        var reply = handle(reserveOrBackorder(order(1), EVENT, TOMORROW, units(ALMAVIVA, 3)));
 
         assertThat(reply).isEqualTo(stockOut(order(1), shortage(ALMAVIVA, 3, 2)));
         assertThat(stocks.stock(ALMAVIVA).waiting()).isZero();
@@ -408,7 +408,7 @@ class AllotmentTest {
         handle(reserve(order(1), EVENT, units(ALMAVIVA, 1)));
         handle(reserve(order(2), EVENT, units(ALMAVIVA, 2)));
         handle(reserve(order(3), EVENT, units(ALMAVIVA, 3)));
-        handle(reserveOrQueue(order(4), null, TOMORROW, units(ALMAVIVA, 1)));
+        handle(reserveOrBackorder(order(4), null, TOMORROW, units(ALMAVIVA, 1)));
         handle(commit(order(2), units(ALMAVIVA, 2)));
 
         handle(release(order(1), units(ALMAVIVA, 1)));
@@ -472,7 +472,7 @@ class AllotmentTest {
         stocks.put(ALMAVIVA, 6);
         allot(EVENT, ALMAVIVA, 6);
         handle(reserve(order(1), EVENT, units(ALMAVIVA, 1)));
-        handle(reserveOrQueue(order(2), null, TOMORROW, units(ALMAVIVA, 2)));
+        handle(reserveOrBackorder(order(2), null, TOMORROW, units(ALMAVIVA, 2)));
 
         var reply = handle(returnAllotment(EVENT));
 
@@ -511,7 +511,7 @@ class AllotmentTest {
         handle(takeBack(order(2), units(ALMAVIVA, 2)));
         assertThat(stocks.stock(ALMAVIVA).available()).as("returned").isEqualTo(3);
         now = NOON.plus(HOLD);
-        handle(reserveOrQueue(order(4), null, TOMORROW, units(ALMAVIVA, 6)));
+        handle(reserveOrBackorder(order(4), null, TOMORROW, units(ALMAVIVA, 6)));
         assertThat(stocks.stock(ALMAVIVA).held()).as("run out").isEqualTo(6);
         assertThat(stocks.allotted(ALMAVIVA)).isZero();
     }

@@ -72,9 +72,9 @@ public final class Asked {
         return reserve(order, event, WhenOutOfStock.CANCEL, hold, Instant.MAX, lines);
     }
 
-    public static ReserveStock reserveOrQueue(
+    public static ReserveStock reserveOrBackorder(
             OrderId order, @Nullable SaleId event, Instant until, OrderLine... lines) {
-        return reserve(order, event, WhenOutOfStock.RESERVE, HOLD, until, lines);
+        return reserve(order, event, WhenOutOfStock.BACKORDER, HOLD, until, lines);
     }
 
     private static ReserveStock reserve(

@@ -16,8 +16,8 @@ import com.winemall.contracts.reply.AllotmentReply.EarmarkTaken;
 import com.winemall.contracts.reply.ShortageChanged;
 import com.winemall.contracts.reply.StockReply;
 import com.winemall.contracts.reply.StockReply.StockTaken;
-import com.winemall.product.stock.Taking.FromOrder;
-import com.winemall.product.stock.Taking.FromSale;
+import com.winemall.product.stock.CounterSaleSources.FromOrder;
+import com.winemall.product.stock.CounterSaleSources.FromSale;
 import java.time.Instant;
 import java.util.List;
 import java.util.Random;
@@ -39,12 +39,12 @@ class CounterSaleTest {
 
     @AfterEach
     void the_books_add_up() {
-        assertThat(stocks.movements().stream().mapToInt(Movement::quantity).sum())
+        assertThat(stocks.movements().stream().mapToInt(StockMovement::quantity).sum())
                 .isEqualTo(stock().onHand());
         assertThat(
                         stocks.movements().stream()
-                                .filter(it -> it.kind() == Movement.Kind.SHORT)
-                                .mapToInt(Movement::quantity)
+                                .filter(it -> it.kind() == StockMovement.Kind.SHORT)
+                                .mapToInt(StockMovement::quantity)
                                 .sum())
                 .isEqualTo(stock().missing());
         assertThat(stocks.movements())
@@ -98,7 +98,7 @@ class CounterSaleTest {
         stockOf(3);
         var reserve = Asked.reserve(order(1), null, units(3));
         handle(reserve);
-        handle(Asked.reserveOrQueue(order(2), null, Instant.MAX, units(2)));
+        handle(Asked.reserveOrBackorder(order(2), null, Instant.MAX, units(2)));
 
         sell(1);
 
@@ -145,7 +145,7 @@ class CounterSaleTest {
     @Test
     void a_short_order_gets_new_bottles_before_the_queue_and_before_a_sale() {
         oneOfTwoIsShort();
-        handle(Asked.reserveOrQueue(order(3), null, Instant.MAX, units(1)));
+        handle(Asked.reserveOrBackorder(order(3), null, Instant.MAX, units(1)));
 
         change(it -> it.receiveFor(SALE, WINE, 1, "delivery"));
 
@@ -251,7 +251,7 @@ class CounterSaleTest {
             switch (random.nextInt(9)) {
                 case 0, 1, 2 ->
                         handle(
-                                Asked.reserveOrQueue(
+                                Asked.reserveOrBackorder(
                                         order, number % 4 == 0 ? SALE : null, Instant.MAX, line));
                 case 3, 4, 5 -> handle(Asked.commit(order, line));
                 case 6 -> handle(Asked.takeBack(order(Math.max(0, number - 3)), line));
@@ -308,7 +308,7 @@ class CounterSaleTest {
         handle(Asked.commit(order(order), units(1)));
     }
 
-    private Taking sell(int units) {
+    private CounterSaleSources sell(int units) {
         return change(it -> it.sellAtCounter(WINE, units, "sale " + references++));
     }
 

@@ -142,7 +142,7 @@ class EarmarkSimulation {
                         happened.add("received for it");
                     }
                 }
-                case 2 -> order(batch, Asked.reserveOrQueue(id, null, Instant.MAX, line));
+                case 2 -> order(batch, Asked.reserveOrBackorder(id, null, Instant.MAX, line));
                 case 3 -> order(batch, Asked.reserve(id, any(EVENTS), line));
                 case 4 -> order(batch, Asked.reserve(id, null, line));
                 case 5 -> batch.correct(wine, -units, "broken", "correction " + step);

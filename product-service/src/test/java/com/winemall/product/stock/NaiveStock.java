@@ -289,7 +289,7 @@ final class NaiveStock {
             if (owner.event == null) {
                 sellOpenUnits(owner.wine, owner.quantity);
             }
-        } else if (command.whenOutOfStock() == WhenOutOfStock.RESERVE && owner.event == null) {
+        } else if (command.whenOutOfStock() == WhenOutOfStock.BACKORDER && owner.event == null) {
             if (line(owner.wine).isEmpty()) {
                 openUnits.put(owner.wine, free(owner.wine));
             }
@@ -349,7 +349,7 @@ final class NaiveStock {
                 if (!command.waitUntil().isAfter(now)) {
                     head.refuse(CancelReason.WAIT_EXPIRED, free(wine));
                 } else if (free(wine) >= head.quantity) {
-                    head.fromQueue = true;
+                    head.isBackorder = true;
                     head.hold(now.plus(command.holdForWhenServed()));
                     openUnits.computeIfPresent(wine, (_, units) -> Math.min(units, free(wine)));
                 } else {
@@ -406,7 +406,7 @@ final class NaiveStock {
         private final long price;
         private State state = State.NONE;
         private Instant heldUntil = Instant.MIN;
-        private boolean fromQueue;
+        private boolean isBackorder;
 
         /// An order that joins the queue is served in the next poll at the earliest.
         private boolean joinedBefore;
@@ -453,7 +453,7 @@ final class NaiveStock {
                                                         RememberedStocks.NAME_KO),
                                                 price,
                                                 quantity)),
-                                fromQueue,
+                                isBackorder,
                                 heldUntil);
                 case WAITING ->
                         new StockAwaited(

@@ -15,7 +15,7 @@ import com.winemall.contracts.reply.ExtensionReply.HoldExtended;
 import com.winemall.contracts.reply.StockReply;
 import com.winemall.contracts.reply.StockReply.StockCommitted;
 import com.winemall.contracts.reply.StockReply.StockReduced;
-import com.winemall.product.stock.Movement.Kind;
+import com.winemall.product.stock.StockMovement.Kind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -50,7 +50,7 @@ class ReduceStockTest {
         assertThat(stocks.stock(BAROLO).available()).isEqualTo(1);
         assertThat(handle(Asked.commit(ORDER, LINES))).isInstanceOf(StockCommitted.class);
         assertThat(stocks.movements())
-                .containsExactly(new Movement(ALMAVIVA, Kind.SOLD, -2, ORDER.toString()));
+                .containsExactly(new StockMovement(ALMAVIVA, Kind.SOLD, -2, ORDER.toString()));
     }
 
     @Test
@@ -75,7 +75,7 @@ class ReduceStockTest {
 
         assertThat(stocks.stock(ALMAVIVA).available()).isEqualTo(3);
         assertThat(stocks.movements())
-                .contains(new Movement(ALMAVIVA, Kind.RETURNED, 1, id(6).value()));
+                .contains(new StockMovement(ALMAVIVA, Kind.RETURNED, 1, id(6).value()));
     }
 
     @Test
@@ -150,9 +150,9 @@ class ReduceStockTest {
         var second = new OrderId(new UUID(1, 3));
         var third = new OrderId(new UUID(1, 4));
         handle(Asked.reserve(new OrderId(new UUID(1, 5)), null, new OrderLine(ALMAVIVA, 2)));
-        handle(Asked.reserveOrQueue(first, null, until, new OrderLine(ALMAVIVA, 1)));
-        handle(Asked.reserveOrQueue(second, null, until, new OrderLine(ALMAVIVA, 1)));
-        handle(Asked.reserveOrQueue(third, null, until, new OrderLine(ALMAVIVA, 1)));
+        handle(Asked.reserveOrBackorder(first, null, until, new OrderLine(ALMAVIVA, 1)));
+        handle(Asked.reserveOrBackorder(second, null, until, new OrderLine(ALMAVIVA, 1)));
+        handle(Asked.reserveOrBackorder(third, null, until, new OrderLine(ALMAVIVA, 1)));
         assertThat(stocks.stock(ALMAVIVA).lastSequence()).isEqualTo(3);
 
         handle(reduce(4, left(ALMAVIVA, 2, 0)));

@@ -36,7 +36,7 @@ final class RememberedStocks {
     private final List<StockEarmarked> earmarkNews = new ArrayList<>();
     private final List<OrderReply> notices = new ArrayList<>();
     private final Set<OrderId> sent = new HashSet<>();
-    private final List<Movement> movements = new ArrayList<>();
+    private final List<StockMovement> movements = new ArrayList<>();
     private final List<StockReply> announcements = new ArrayList<>();
     private final List<ProductEvent> events = new ArrayList<>();
 
@@ -48,7 +48,7 @@ final class RememberedStocks {
         return stocks.get(wine);
     }
 
-    List<Movement> movements() {
+    List<StockMovement> movements() {
         return movements;
     }
 
@@ -156,7 +156,7 @@ final class RememberedStocks {
                         stock.version(),
                         null);
         copy.lacking(stock.deficit());
-        copy.loadQueue(
+        copy.loadBackorders(
                 allHolds().stream()
                         .filter(hold -> hold.productId().equals(stock.productId()))
                         .filter(hold -> hold.state() instanceof State.Waiting)

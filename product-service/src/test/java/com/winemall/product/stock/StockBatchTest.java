@@ -214,7 +214,7 @@ class StockBatchTest {
         assertThat(stocks.stock(ALMAVIVA).held()).isZero();
         assertThat(stocks.movements())
                 .containsExactly(
-                        new Movement(ALMAVIVA, Movement.Kind.SOLD, -4, order(1).toString()));
+                        new StockMovement(ALMAVIVA, StockMovement.Kind.SOLD, -4, order(1).toString()));
     }
 
     @Test
@@ -282,7 +282,7 @@ class StockBatchTest {
         assertThat(stocks.events()).containsExactly(depleted(1, NOON));
         assertThat(stocks.movements())
                 .containsExactly(
-                        new Movement(ALMAVIVA, Movement.Kind.CORRECTED, -2, "count -2", "broken"));
+                        new StockMovement(ALMAVIVA, StockMovement.Kind.CORRECTED, -2, "count -2", "broken"));
     }
 
     @Test
@@ -327,10 +327,10 @@ class StockBatchTest {
     void a_wish_at_an_agreed_price_gets_free_units_of_a_wine_off_sale() {
         stocks.put(ALMAVIVA, 3);
         setForSale(ALMAVIVA, false);
-        var wish = new OrderLine(ALMAVIVA, 2, 9_000L);
+        var request = new OrderLine(ALMAVIVA, 2, 9_000L);
 
-        assertThat(reserve(order(1), wish)).isInstanceOf(StockReserved.class);
-        assertThat(reserve(order(2), wish))
+        assertThat(reserve(order(1), request)).isInstanceOf(StockReserved.class);
+        assertThat(reserve(order(2), request))
                 .isInstanceOfSatisfying(
                         StockRejected.class,
                         it -> assertThat(it.reason()).isEqualTo(CancelReason.STOCK_OUT));
@@ -741,7 +741,7 @@ class StockBatchTest {
     }
 
     private StockReply waitFor(OrderId order, OrderLine... lines) {
-        return handle(reserveCommand(order, WhenOutOfStock.RESERVE, lines));
+        return handle(reserveCommand(order, WhenOutOfStock.BACKORDER, lines));
     }
 
     private StockReply release(OrderId order, OrderLine... lines) {

@@ -120,7 +120,7 @@ class ConsoleIT extends ConsoleTest {
         ship(buy(customer, wine, 1, DELIVERY));
         merchant.post(buy(customer, wine, 1, PICKUP).path() + "/readiness", Map.of());
         newReturn(customer, wine);
-        var closed = closedReleaseWithWish(wine, customer);
+        var closed = closedReleaseWithRequest(wine, customer);
         var release = merchant.openSale(wine, 6, Map.of("name", titleOf(wine)));
         var unpaid = customer.orderOf(customer.enter(release));
         var planned = planRelease(wine, 6, Map.of());
@@ -198,7 +198,7 @@ class ConsoleIT extends ConsoleTest {
     }
 
     /// Returns a release of one bottle, whose buyer has wished for three more after its end.
-    private Sale closedReleaseWithWish(Wine wine, Shopper buyer) {
+    private Sale closedReleaseWithRequest(Wine wine, Shopper buyer) {
         var release = merchant.openSale(wine, 1, Map.of());
         buyer.orderOf(buyer.enter(release)).pay();
         merchant.post(release.path() + "/close", Map.of());
@@ -907,7 +907,7 @@ class ConsoleIT extends ConsoleTest {
     @Test
     void a_wish_for_more_is_granted_in_part() {
         var customer = shop.newShopper();
-        var release = closedReleaseWithWish(merchant.addWine(6), customer);
+        var release = closedReleaseWithRequest(merchant.addWine(6), customer);
         openAsAdministrator("/console/events/" + release.id());
 
         button("Grant").click();
@@ -915,9 +915,9 @@ class ConsoleIT extends ConsoleTest {
         dialog().getByLabel("Bottles").fill("2");
         confirm();
 
-        var wish = customer.login().get(release.path() + "/wishes/me").expect(200).body();
-        assertThat(wish.get("granted").asInt()).isEqualTo(2);
-        assertThat(link(numberOf(new Order(customer, wish.get("orderId").asString()))).first())
+        var request = customer.login().get(release.path() + "/wishes/me").expect(200).body();
+        assertThat(request.get("granted").asInt()).isEqualTo(2);
+        assertThat(link(numberOf(new Order(customer, request.get("orderId").asString()))).first())
                 .isVisible();
     }
 

@@ -224,7 +224,7 @@ class ConsoleOffersIT extends ConsoleTest {
                         "drawAt", listClosesAt.plus(STAGE_LENGTH)));
         terms.put("endsAt", listClosesAt.plus(Duration.ofHours(1)));
         var ballot = merchant.openSale(wines.getFirst(), 1, terms);
-        merchant.afterTest(() -> callOff(ballot.path()));
+        merchant.afterTest(() -> cancelSale(ballot.path()));
         return ballot;
     }
 

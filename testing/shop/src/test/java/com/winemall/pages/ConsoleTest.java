@@ -137,13 +137,13 @@ abstract class ConsoleTest extends BrowserTest {
         var path = "/api/events/" + idInAddress();
         merchant.afterTest(() -> {
             if (merchant.login().delete(path).expect(204, 409).status() == 409) {
-                callOff(path);
+                cancelSale(path);
             }
         });
         return merchant.read(path);
     }
 
-    void callOff(String salePath) {
+    void cancelSale(String salePath) {
         merchant.post(salePath + "/cancellation", Map.of("message", "The test is over."));
     }
 

@@ -86,7 +86,7 @@ class DeskPagesIT extends ConsoleTest {
         var delivered =
                 buy(caller, merchant.addWine(1), 1, deliveryTo("Kim Minji", phone, "1 Home-ro"));
         var soldOut = merchant.addWine(0);
-        merchant.afterTest(caller.reserve(soldOut)::cancel);
+        merchant.afterTest(caller.backorder(soldOut)::cancel);
         caller.order(soldOut, 1).awaitStatus("STOCK_OUT");
         var campaign = merchant.startCampaign(1, 5_000, Map.of());
         shop.newShopper().claim(campaign).expect(201);
@@ -123,7 +123,7 @@ class DeskPagesIT extends ConsoleTest {
                 .containsText(
                         Pattern.compile(
                                 "Got 1 unit at 14:0\\d:\\d\\d\\. Not paid by.*Wished for 2 more: none granted\\."));
-        assertThat(storyOf(sales.queued()))
+        assertThat(storyOf(sales.waitlisted()))
                 .containsText("the customer was still 1st when the queue ended.");
         assertThat(storyOf(sales.allocation()))
                 .containsText("The customer did not take the offer in time.");
@@ -136,7 +136,7 @@ class DeskPagesIT extends ConsoleTest {
     }
 
     private record MissedSales(
-            Sale soldOut, Sale unpaid, Sale queued, Sale allocation, Sale ignored) {}
+            Sale soldOut, Sale unpaid, Sale waitlisted, Sale allocation, Sale ignored) {}
 
     /// Runs sales from 14:00 to 15:00, in each of which the customer gets no bottle for another
     /// reason.
@@ -157,16 +157,16 @@ class DeskPagesIT extends ConsoleTest {
         customer.enter(sales.soldOut()).expect(409);
 
         shop.advanceClockTo(start.plusSeconds(2));
-        Stream.of(sales.soldOut(), sales.unpaid(), sales.queued())
+        Stream.of(sales.soldOut(), sales.unpaid(), sales.waitlisted())
                 .forEach(sale -> merchant.awaitStatus(sale, "OPEN"));
         var unpaid = customer.orderOf(customer.enter(sales.unpaid())).awaitStatus("NOTPAYED");
         customer.login()
                 .put(sales.unpaid().path() + "/wishes/me", Map.of("quantity", 2))
                 .expect(200);
         rival.orderOf(rival.enter(sales.soldOut())).pay();
-        rival.orderOf(rival.enter(sales.queued())).pay();
+        rival.orderOf(rival.enter(sales.waitlisted())).pay();
         customer.enter(sales.soldOut()).expect(409);
-        customer.enter(sales.queued()).expect(202);
+        customer.enter(sales.waitlisted()).expect(202);
         customer.awaitMails("ALLOCATION_OFFERED");
 
         shop.advanceClockTo(unpaid.paymentDueAt());

@@ -270,8 +270,8 @@ class StorefrontIT extends ShoppingTest {
     @Test
     void an_order_changes_without_a_reload() {
         var wine = addWine(0);
-        shop.newShoppers(2).forEach(other -> other.reserve(wine));
-        var order = logIn().reserve(wine);
+        shop.newShoppers(2).forEach(other -> other.backorder(wine));
+        var order = logIn().backorder(wine);
         openAndConnect(pageOf(order));
         assertThat(page.getByText("3rd")).isVisible();
 
@@ -934,10 +934,10 @@ class StorefrontIT extends ShoppingTest {
     }
 
     /// Opens a release whose only bottle is gone, and for which these customers are queued.
-    private Sale soldOutRelease(List<Shopper> queued) {
+    private Sale soldOutRelease(List<Shopper> waitlisted) {
         var release = merchant.openSale(addWine(1), 1, Map.of("waitingLine", true));
         shop.newShopper().enter(release).expect(201);
-        queued.forEach(customer -> customer.enter(release).expect(202));
+        waitlisted.forEach(customer -> customer.enter(release).expect(202));
         merchant.awaitStatus(release, "SOLD_OUT");
         return release;
     }

@@ -27,7 +27,7 @@ final class SystemFaults {
 
     /// Returns an order that is the only stuck one. In the shop, it waits in a wine's queue.
     Order stuckOrder(Shopper customer, Wine soldOut) {
-        var order = customer.reserve(soldOut);
+        var order = customer.backorder(soldOut);
         test.merchant.afterTest(order::cancel);
         var path = "/api/sagas/" + order.id();
         var saga = test.merchant.read(path);
@@ -40,18 +40,18 @@ final class SystemFaults {
                         summary.get("open")
                                 .forEach(group ->
                                         ((ObjectNode) group)
-                                                .put("stuck", isQueued(group) ? 1 : 0)));
+                                                .put("stuck", isBackordered(group) ? 1 : 0)));
         return order;
     }
 
     private static void markAsStuck(JsonNode saga) {
-        if (isQueued(saga)) {
+        if (isBackordered(saga)) {
             ((ObjectNode) saga)
                     .put("stuckReason", "no reply from product-service to check-stock for 41 s");
         }
     }
 
-    private static boolean isQueued(JsonNode sagas) {
+    private static boolean isBackordered(JsonNode sagas) {
         return sagas.get("state").asString().equals("AWAIT_STOCK");
     }
 

@@ -59,7 +59,7 @@ public final class Shopper {
     }
 
     /// Joins the queue of a wine that has run out.
-    public Order reserve(Wine wine) {
+    public Order backorder(Wine wine) {
         return order(wine, 1, Map.of("whenOutOfStock", "RESERVE")).awaitStatus("RESERVED");
     }
 

@@ -4,7 +4,7 @@ import static com.winemall.simulation.SaleWorld.require;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.order.QueueEvent;
+import com.winemall.contracts.order.SaleNotice;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderStatus;
 import com.winemall.order.orders.core.billing.LineItem;
@@ -211,10 +211,10 @@ final class BallotLaws {
                 customer + " was not told the result");
     }
 
-    private static boolean isResult(QueueEvent notice) {
-        return notice instanceof QueueEvent.BallotLost
-                || notice instanceof QueueEvent.BallotWinReduced
-                || notice instanceof QueueEvent.SaleCalledOff;
+    private static boolean isResult(SaleNotice notice) {
+        return notice instanceof SaleNotice.BallotLost
+                || notice instanceof SaleNotice.BallotWinReduced
+                || notice instanceof SaleNotice.SaleCancelled;
     }
 
     private int winsMax() {

@@ -199,12 +199,12 @@ final class BallotVerifier {
             }
             case "CLOSED" -> {
                 require(!wine.isClosed, "the wine was closed before");
-                boolean isCalledOff = text("reason").equals("CALLED_OFF");
+                boolean isCancelled = text("reason").equals("CALLED_OFF");
                 wine.isClosed = true;
                 wine.mayShelve =
-                        isCalledOff || isReached(Instant.parse(terms.get("endsAt").asString()));
+                        isCancelled || isReached(Instant.parse(terms.get("endsAt").asString()));
                 intervenesIf(
-                        isCalledOff || isWanted || wine.lots.stream().anyMatch(Lot::awaitsOrder));
+                        isCancelled || isWanted || wine.lots.stream().anyMatch(Lot::awaitsOrder));
             }
             case "SHELVED" -> {
                 require(units <= wine.free, "these units are not free");

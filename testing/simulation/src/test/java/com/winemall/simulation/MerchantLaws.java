@@ -371,7 +371,7 @@ final class MerchantLaws {
                         "The shop has stopped waiting for the money of %s.",
                         notes);
             } else if (order.status() == OrderStatus.TIMEOUT
-                    && List.of(OrderOrigin.STAFF, OrderOrigin.WISH, OrderOrigin.BALLOT)
+                    && List.of(OrderOrigin.STAFF, OrderOrigin.ALLOCATION_REQUEST, OrderOrigin.BALLOT)
                             .contains(order.origin())) {
                 requireTime(
                         notes.timeToAct(OrderStatus.NOTPAYED),
@@ -721,7 +721,7 @@ final class MerchantLaws {
         int minimum = shop.saleOf(order).map(it -> it.current().plan().minimumBottles()).orElse(0);
         require(
                 order.status().isEnded()
-                        || order.origin() == OrderOrigin.WISH
+                        || order.origin() == OrderOrigin.ALLOCATION_REQUEST
                         || notes.wanted().singleBottles() >= minimum,
                 OFFER,
                 "%s keeps %s of an offer with a minimum of %d.",
@@ -731,10 +731,10 @@ final class MerchantLaws {
     }
 
     /// Is called for each order of the offer that had not ended before.
-    void wineWasCalledOff(OrderNotes notes, Wine wine) {
+    void wineWasCancelled(OrderNotes notes, Wine wine) {
         var order = order(notes);
         if (order.status().isEnded()) {
-            var others = notes.kept.minus(shop.calledOff(notes));
+            var others = notes.kept.minus(shop.cancelledWines(notes));
             require(others.isEmpty(), OFFER, "%s has also lost %s.", notes, others);
         } else {
             require(

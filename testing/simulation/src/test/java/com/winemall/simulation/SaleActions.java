@@ -5,7 +5,7 @@ import com.winemall.contracts.SaleId;
 import com.winemall.order.orders.core.placement.OrderOrigin;
 import com.winemall.order.sales.core.BallotEntry;
 import com.winemall.order.sales.core.BallotTerms;
-import com.winemall.order.sales.core.NewList;
+import com.winemall.order.sales.core.NewAllocationList;
 import com.winemall.order.sales.core.Safeguards;
 import com.winemall.order.sales.core.SaleKind;
 import com.winemall.order.sales.core.SalePlan;
@@ -25,12 +25,12 @@ final class SaleActions {
                     new Action("plan a release", 2, turn -> plan(turn, SaleKind.RELEASE)),
                     new Action("plan an allocation", 2, turn -> plan(turn, SaleKind.ALLOCATION)),
                     new Action("plan a ballot", 2, turn -> plan(turn, SaleKind.BALLOT)),
-                    new Action("call a sale off", 1, SaleActions::callSaleOff),
+                    new Action("call a sale off", 1, SaleActions::cancelSale),
                     new Action(
                             "call one wine off",
                             2,
                             order -> order.saleId() != null && !order.status().isEnded(),
-                            SaleActions::callWineOff),
+                            SaleActions::cancelWine),
                     CustomerActions.withAccount(
                             "pay for a win",
                             20,
@@ -38,7 +38,7 @@ final class SaleActions {
                             SaleActions::payWin),
                     inSale("enter the release", 4, SaleKind.RELEASE, SaleActions::enter),
                     inSale("take a share", 4, SaleKind.ALLOCATION, SaleActions::takeShare),
-                    inSale("wish for more", 1, SaleKind.ALLOCATION, SaleActions::wish),
+                    inSale("wish for more", 1, SaleKind.ALLOCATION, SaleActions::request),
                     inSale("enter the ballot", 12, SaleKind.BALLOT, SaleActions::enterBallot),
                     inSale("leave the ballot", 1, SaleKind.BALLOT, SaleActions::leaveBallot));
 
@@ -88,7 +88,7 @@ final class SaleActions {
             list.put(Customer.KIM.id(), Collections.nCopies(wines.size(), 3));
             list.put(Customer.LEE.id(), Collections.nCopies(wines.size(), 3));
             list.put(Customer.PARK.id(), Collections.nCopies(wines.size(), 1));
-            shop.run(sale.changeOffer(it -> new NewList(list).applyTo(it, StaffActions.STAFF)));
+            shop.run(sale.changeOffer(it -> new NewAllocationList(list).applyTo(it, StaffActions.STAFF)));
         }
         turn.tell(
                 "The merchant opens the %s for a week, with %d each of %s and a minimum of %d.",
@@ -101,7 +101,7 @@ final class SaleActions {
                 until, until, until.plus(Duration.ofHours(1)), turn.chance(30) ? 1 : null, null);
     }
 
-    private static void callSaleOff(Turn turn) {
+    private static void cancelSale(Turn turn) {
         var sale = turn.shop().sales.get(turn.oneOf(List.of(SaleKind.values())));
         if (sale != null && turn.chance(40)) {
             turn.shop().run(sale.changeOffer(it -> it.rules().cancel("Corked.")));
@@ -109,7 +109,7 @@ final class SaleActions {
         }
     }
 
-    private static void callWineOff(Turn turn) {
+    private static void cancelWine(Turn turn) {
         var shop = turn.shop();
         var sale = shop.saleOf(turn.order()).orElse(null);
         if (sale == null || sale.items().size() == 1) {
@@ -122,7 +122,7 @@ final class SaleActions {
         shop.run(sale.changeOffer(it -> it.rules().cancel(item.id(), "Corked.")));
         shop.runTimersOf(sale);
         shop.runTimersOf(sale);
-        live.forEach(it -> turn.laws().wineWasCalledOff(shop.notesOf(it.id()), wine));
+        live.forEach(it -> turn.laws().wineWasCancelled(shop.notesOf(it.id()), wine));
     }
 
     private static Action inSale(String name, int weight, SaleKind kind, Request request) {
@@ -173,7 +173,7 @@ final class SaleActions {
         }
     }
 
-    private static void wish(Turn turn, SimulatedSale allocation, Customer customer) {
+    private static void request(Turn turn, SimulatedSale allocation, Customer customer) {
         var item = turn.oneOf(allocation.items());
         var more = Bottles.of(Wine.of(item.wine()), turn.between(1, 4));
         turn.shop()
@@ -181,7 +181,7 @@ final class SaleActions {
                         allocation.changeShare(
                                 customer.id(),
                                 it -> {
-                                    if (it.wish(item.id(), more.lines().getFirst().quantity())
+                                    if (it.request(item.id(), more.lines().getFirst().quantity())
                                             .isEmpty()) {
                                         turn.tell("%s wishes for another %s.", customer, more);
                                     }

@@ -9,7 +9,7 @@ import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WhenOutOfStock;
-import com.winemall.contracts.order.QueueEvent;
+import com.winemall.contracts.order.SaleNotice;
 import com.winemall.orchestrator.saga.ChargeSettings;
 import com.winemall.orchestrator.saga.Decider;
 import com.winemall.orchestrator.saga.Saga;
@@ -21,16 +21,16 @@ import com.winemall.order.orders.core.placement.OrderOrigin;
 import com.winemall.order.sales.core.BallotStage;
 import com.winemall.order.sales.core.BallotTerms;
 import com.winemall.order.sales.core.Beacon;
-import com.winemall.order.sales.core.Draw;
+import com.winemall.order.sales.core.AllocationOrder;
 import com.winemall.order.sales.core.Leftover;
 import com.winemall.order.sales.core.LockedOffer;
 import com.winemall.order.sales.core.LockedSale;
 import com.winemall.order.sales.core.LockedShare;
-import com.winemall.order.sales.core.LogEntry.Action;
-import com.winemall.order.sales.core.NewList;
+import com.winemall.order.sales.core.AllocationLogEntry.Action;
+import com.winemall.order.sales.core.NewAllocationList;
 import com.winemall.order.sales.core.Offer;
 import com.winemall.order.sales.core.OfferRules;
-import com.winemall.order.sales.core.Placing;
+import com.winemall.order.sales.core.AllocationOrderResult;
 import com.winemall.order.sales.core.Safeguards;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.core.SaleKind;
@@ -338,7 +338,7 @@ final class SaleWorld {
 
     private Following inARelease(SimulatedItem item, CustomerId customer, int quantity) {
         return item.hasLiveOrder(customer)
-                ? item.wish(customer, quantity)
+                ? item.request(customer, quantity)
                 : sale.pool.enter(customer, withOtherWines(item, quantity), random.nextBoolean());
     }
 
@@ -358,7 +358,7 @@ final class SaleWorld {
             case 2 -> sale.change(item, it -> it.list().give(customer, quantity, STAFF));
             case 3 -> sale.changeShare(customer, LockedShare::decline);
             case 4, 5, 6, 7 ->
-                    sale.changeShare(customer, it -> it.wish(item.id(), random.nextInt(4)));
+                    sale.changeShare(customer, it -> it.request(item.id(), random.nextInt(4)));
             default ->
                     sale.changeShare(
                             customer, it -> take(it, customer, withOtherWines(item, quantity)));
@@ -387,7 +387,7 @@ final class SaleWorld {
                     customer(random.nextInt(CUSTOMERS)),
                     random.ints(sale.items().size(), 0, 3).boxed().toList());
         }
-        boolean isRefused = new NewList(list).applyTo(locked, STAFF).isPresent();
+        boolean isRefused = new NewAllocationList(list).applyTo(locked, STAFF).isPresent();
         require(
                 !isRefused || locked.items().stream().allMatch(it -> it.effects().log().isEmpty()),
                 "a part of a refused list was stored");
@@ -446,7 +446,7 @@ final class SaleWorld {
                         .anyMatch(it ->
                                 it.customerId().equals(customer)
                                         && it.action() == Action.TAKEN
-                                        && it.state() != Draw.State.ENDED);
+                                        && it.state() != AllocationOrder.State.ENDED);
         int all = sale.items().stream().mapToInt(it -> offered(it, customer)).sum();
         boolean isTheirs =
                 wanted.keySet().stream()
@@ -455,7 +455,7 @@ final class SaleWorld {
                                 >= Math.min(all, sale.current().plan().minimumBottles());
         var result = locked.take(wanted, null);
         require(
-                hasOrder || isTheirs == result instanceof Placing.Placed,
+                hasOrder || isTheirs == result instanceof AllocationOrderResult.Placed,
                 customer + " asked for " + wanted + ": " + result);
     }
 
@@ -511,7 +511,7 @@ final class SaleWorld {
                         || order.status() != OrderStatus.STOCK_OUT,
                 order.id() + " did not get the units that it was promised");
         require(
-                !isCalledOffWithOtherWines(order),
+                !isCancelledWithOtherWines(order),
                 order.id() + " has lost a wine that was not called off");
         if (order.status() == OrderStatus.NOTPAYED && random.nextInt(3) > 0) {
             network.after(
@@ -519,7 +519,7 @@ final class SaleWorld {
         }
     }
 
-    private boolean isCalledOffWithOtherWines(Order order) {
+    private boolean isCancelledWithOtherWines(Order order) {
         return order.cancellation() != null
                 && CORKED.equals(order.cancellation().message())
                 && order.linesLeft().stream()
@@ -534,8 +534,8 @@ final class SaleWorld {
                 sale.notices().stream()
                         .skip(noticesSeen)
                         // These two are about a single wine.
-                        .filter(it -> !(it instanceof QueueEvent.WishNotGranted))
-                        .filter(it -> !(it instanceof QueueEvent.BallotWinReduced))
+                        .filter(it -> !(it instanceof SaleNotice.RequestNotGranted))
+                        .filter(it -> !(it instanceof SaleNotice.BallotWinReduced))
                         .map(it -> List.of(it.customerId(), it.getClass()))
                         .toList();
         noticesSeen = sale.notices().size();
@@ -572,18 +572,18 @@ final class SaleWorld {
                 "a broken unit is for sale");
 
         int promised = 0;
-        boolean isWishOpen = false;
+        boolean isRequestOpen = false;
         for (var share : item.shares()) {
             var customer = share.customerId();
             int taken = item.ordered(customer, OrderOrigin.SHARE);
-            int granted = item.ordered(customer, OrderOrigin.WISH);
+            int granted = item.ordered(customer, OrderOrigin.ALLOCATION_REQUEST);
             int given = item.ordered(customer, OrderOrigin.STAFF);
             require(
-                    taken <= share.quantity() && granted <= share.wished(),
+                    taken <= share.quantity() && granted <= share.requested(),
                     share + " has too much");
 
             promised += share.quantity() + given;
-            isWishOpen |= granted < share.wished() && !hasLapsed(item, customer);
+            isRequestOpen |= granted < share.requested() && !hasLapsed(item, customer);
         }
         int quantity = current.plan().quantity();
         // The orders whose units the till has sold count until they have ended.
@@ -593,10 +593,10 @@ final class SaleWorld {
         require(
                 sale.pool.quantity(item.id()) == 0 || sale.pool.quantity(item.id()) == quantity,
                 "the pool has " + sale.pool.quantity(item.id()));
-        for (var wish : item.wishes()) {
+        for (var request : item.requests()) {
             require(
-                    item.ordered(wish.customerId(), OrderOrigin.WISH) <= wish.quantity(),
-                    wish + " has too much");
+                    item.ordered(request.customerId(), OrderOrigin.ALLOCATION_REQUEST) <= request.quantity(),
+                    request + " has too much");
         }
         require(
                 current.status().isOver() || promised <= quantity,
@@ -605,13 +605,13 @@ final class SaleWorld {
         boolean hasJustEnded =
                 current.status() == SaleStatus.RETURNING && before != current.status();
         boolean hadUnits = before != SaleStatus.SCHEDULED && before != SaleStatus.ALLOTTING;
-        isWishOpen |= !item.lockNextWishes(1).isEmpty();
+        isRequestOpen |= !item.lockNextRequests(1).isEmpty();
         require(
                 !hasJustEnded
                         || !hadUnits
                         || current.cancellation() != null
                         || item.unitsInOrders() >= quantity - current.shrinkage().lacking()
-                        || !isWishOpen,
+                        || !isRequestOpen,
                 "units left although they were wished for");
         statuses.put(item.id(), current.status());
     }
@@ -621,7 +621,7 @@ final class SaleWorld {
                 .anyMatch(it ->
                         it.customerId().equals(customer)
                                 && it.action() == Action.GRANTED
-                                && (it.state() == Draw.State.ENDED
+                                && (it.state() == AllocationOrder.State.ENDED
                                         || item.lineOf(orders.get(it.orderId())).quantity()
                                                 < it.ordered()));
     }
@@ -645,8 +645,8 @@ final class SaleWorld {
         if (item.current().cancellation() != null) {
             var told =
                     sale.notices().stream()
-                            .filter(it -> it instanceof QueueEvent.SaleCalledOff)
-                            .map(QueueEvent::customerId)
+                            .filter(it -> it instanceof SaleNotice.SaleCancelled)
+                            .map(SaleNotice::customerId)
                             .toList();
             for (var order : item.orders()) {
                 require(
@@ -684,18 +684,18 @@ final class SaleWorld {
         }
     }
 
-    private static int quantityAfter(SimulatedItem item, int before, QueueEvent notice) {
+    private static int quantityAfter(SimulatedItem item, int before, SaleNotice notice) {
         return switch (notice) {
-            case QueueEvent.AllocationOffered offer ->
+            case SaleNotice.AllocationOffered offer ->
                     offer.shares().stream()
                             .filter(it -> it.productId().equals(item.wine()))
-                            .mapToInt(QueueEvent.OfferedShare::quantity)
+                            .mapToInt(SaleNotice.OfferedShare::quantity)
                             .findAny()
                             .orElse(before);
             // The list of a wine stays as it was when the wine was called off.
-            case QueueEvent.AllocationWithdrawn it -> {
-                var calledOff = item.current().cancellation();
-                yield calledOff != null && !it.at().isBefore(calledOff.requestedAt()) ? before : 0;
+            case SaleNotice.AllocationWithdrawn it -> {
+                var cancellation = item.current().cancellation();
+                yield cancellation != null && !it.at().isBefore(cancellation.requestedAt()) ? before : 0;
             }
             default -> before;
         };

@@ -6,7 +6,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.coupon.CouponCommand;
 import com.winemall.coupon.campaign.CouponTerms;
 import com.winemall.coupon.campaign.Discount;
-import com.winemall.coupon.code.Code;
+import com.winemall.coupon.code.NormalizedCode;
 import com.winemall.coupon.redemption.AssignedCoupon;
 import com.winemall.coupon.redemption.Redemption;
 import com.winemall.coupon.redemption.RedemptionBatch;
@@ -22,7 +22,7 @@ import java.util.UUID;
 /// The tables of coupon-service, around the real [RedemptionBatch].
 final class SimulatedCoupons implements SimulatedService {
 
-    static final Code CODE = new Code("0123456789ABCDEF");
+    static final NormalizedCode CODE = new NormalizedCode("0123456789ABCDEF");
     static final CustomerId OWNER = new CustomerId(new UUID(2, 0));
 
     private final Network network;

@@ -9,15 +9,15 @@ import com.winemall.order.orders.core.OrderStatus;
 import com.winemall.order.orders.core.billing.LineItem;
 import com.winemall.order.orders.core.placement.OrderOrigin;
 import com.winemall.order.sales.core.BallotEntry;
-import com.winemall.order.sales.core.Draw;
-import com.winemall.order.sales.core.Holdings;
-import com.winemall.order.sales.core.LogEntry;
+import com.winemall.order.sales.core.AllocationOrder;
+import com.winemall.order.sales.core.AllocationBalances;
+import com.winemall.order.sales.core.AllocationLogEntry;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.core.SaleEffects;
 import com.winemall.order.sales.core.SaleRecords;
 import com.winemall.order.sales.core.SaleStatus;
 import com.winemall.order.sales.core.Share;
-import com.winemall.order.sales.core.Wish;
+import com.winemall.order.sales.core.AllocationRequest;
 import com.winemall.order.sales.core.WonOrder;
 import com.winemall.simulation.SimulatedService.Following;
 import java.util.ArrayList;
@@ -36,9 +36,9 @@ import java.util.stream.Stream;
 final class SimulatedItem implements SaleRecords {
 
     private final SimulatedOrders orders;
-    private final List<LogEntry> log = new ArrayList<>();
+    private final List<AllocationLogEntry> log = new ArrayList<>();
     private final Map<CustomerId, Share> shares = new LinkedHashMap<>();
-    private final Map<CustomerId, Wish> wishes = new LinkedHashMap<>();
+    private final Map<CustomerId, AllocationRequest> requests = new LinkedHashMap<>();
     private final Set<CustomerId> hadTheirTurn = new HashSet<>();
     private final SimulatedBallot ballot;
     private Sale sale;
@@ -65,17 +65,17 @@ final class SimulatedItem implements SaleRecords {
         shares.putAll(effects.shares());
         shares.keySet().removeAll(effects.unlisted());
         log.addAll(effects.log());
-        for (var wish : effects.wishes()) {
-            wishes.put(wish.customerId(), wish);
-            hadTheirTurn.add(wish.customerId());
+        for (var request : effects.requests()) {
+            requests.put(request.customerId(), request);
+            hadTheirTurn.add(request.customerId());
         }
     }
 
     /// Stores the wish of a customer of a release, which keeps its first quantity.
-    Following wish(CustomerId customer, int quantity) {
-        wishes.putIfAbsent(
+    Following request(CustomerId customer, int quantity) {
+        requests.putIfAbsent(
                 customer,
-                new Wish(
+                new AllocationRequest(
                         customer.value(), sale.id(), customer, quantity, orders.now(), null, null));
         return Following.nothing();
     }
@@ -83,13 +83,13 @@ final class SimulatedItem implements SaleRecords {
     // The records, as the SQL reads them.
 
     @Override
-    public Holdings holdings() {
-        return new Holdings(shares(), draws());
+    public AllocationBalances holdings() {
+        return new AllocationBalances(shares(), draws());
     }
 
     @Override
-    public Holdings holdingsOf(CustomerId customer) {
-        return new Holdings(
+    public AllocationBalances holdingsOf(CustomerId customer) {
+        return new AllocationBalances(
                 shares().stream().filter(it -> it.customerId().equals(customer)).toList(),
                 draws().stream().filter(it -> it.customerId().equals(customer)).toList());
     }
@@ -123,7 +123,7 @@ final class SimulatedItem implements SaleRecords {
     }
 
     @Override
-    public boolean isTransferTarget() {
+    public boolean isTargetRelease() {
         return false;
     }
 
@@ -164,12 +164,12 @@ final class SimulatedItem implements SaleRecords {
                 sale.plan().quantity() - unitsInOrders(),
                 orders().stream()
                         .map(this::state)
-                        .anyMatch(it -> it == Draw.State.UNPAID || it == Draw.State.ENDING));
+                        .anyMatch(it -> it == AllocationOrder.State.UNPAID || it == AllocationOrder.State.ENDING));
     }
 
     @Override
-    public List<Wish> lockNextWishes(int max) {
-        return wishes.values().stream()
+    public List<AllocationRequest> lockNextRequests(int max) {
+        return requests.values().stream()
                 .filter(it ->
                         !hadTheirTurn.contains(it.customerId()) && hasLiveOrder(it.customerId()))
                 .limit(max)
@@ -189,7 +189,7 @@ final class SimulatedItem implements SaleRecords {
     /// The units that the orders may have out of the allotment.
     int unitsInOrders() {
         return orders().stream()
-                .filter(it -> state(it) != Draw.State.ENDED)
+                .filter(it -> state(it) != AllocationOrder.State.ENDED)
                 .mapToInt(this::unitsOf)
                 .sum();
     }
@@ -217,7 +217,7 @@ final class SimulatedItem implements SaleRecords {
                 lineOf(order).writtenOff(),
                 basis == null ? 0 : basis.shopsFault(),
                 basis == null ? 0 : basis.givenUp(),
-                state(order) == Draw.State.ENDED ? 0 : unitsOf(order));
+                state(order) == AllocationOrder.State.ENDED ? 0 : unitsOf(order));
     }
 
     /// Returns the units that the sale counts for an order.
@@ -233,8 +233,8 @@ final class SimulatedItem implements SaleRecords {
                 .orElseThrow();
     }
 
-    Draw.State state(Order order) {
-        return Draw.State.of(order.status(), order.dueAt() != null, lineOf(order).writtenOff() > 0);
+    AllocationOrder.State state(Order order) {
+        return AllocationOrder.State.of(order.status(), order.dueAt() != null, lineOf(order).writtenOff() > 0);
     }
 
     List<Order> orders() {
@@ -243,11 +243,11 @@ final class SimulatedItem implements SaleRecords {
                 .toList();
     }
 
-    List<Draw> draws() {
+    List<AllocationOrder> draws() {
         return log.stream()
                 .filter(entry -> entry.orderId() != null)
                 .map(it ->
-                        new Draw(
+                        new AllocationOrder(
                                 it.action(),
                                 it.customerId(),
                                 it.orderId(),
@@ -277,7 +277,7 @@ final class SimulatedItem implements SaleRecords {
         return List.copyOf(shares.values());
     }
 
-    Collection<Wish> wishes() {
-        return wishes.values();
+    Collection<AllocationRequest> requests() {
+        return requests.values();
     }
 }

@@ -3,7 +3,7 @@ package com.winemall.simulation;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.SaleId;
-import com.winemall.contracts.order.QueueEvent;
+import com.winemall.contracts.order.SaleNotice;
 import com.winemall.contracts.reply.AllotmentReply;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.sales.core.Ballot;
@@ -17,7 +17,7 @@ import com.winemall.order.sales.core.LockedShare;
 import com.winemall.order.sales.core.LockedShares;
 import com.winemall.order.sales.core.Offer;
 import com.winemall.order.sales.core.OfferRules;
-import com.winemall.order.sales.core.Refusal;
+import com.winemall.order.sales.core.SaleRefusal;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.core.SaleContext;
 import com.winemall.order.sales.core.SaleEffects;
@@ -49,7 +49,7 @@ final class SimulatedSale implements SimulatedService {
     private final SimulatedOrders orders;
     private final SimulatedStock stock;
     private final Runnable observer;
-    private final List<QueueEvent> notices = new ArrayList<>();
+    private final List<SaleNotice> notices = new ArrayList<>();
     private final List<SimulatedItem> items;
     private int ids;
 
@@ -171,7 +171,7 @@ final class SimulatedSale implements SimulatedService {
     }
 
     /// As `RunSaleHandler`, which rolls back after a refusal.
-    Following command(Function<OfferRules, Optional<Refusal>> rule) {
+    Following command(Function<OfferRules, Optional<SaleRefusal>> rule) {
         var offer = new LockedOffer(offer(), this::item, context());
         return rule.apply(offer.rules()).isPresent() ? Following.nothing() : commit(offer);
     }
@@ -260,7 +260,7 @@ final class SimulatedSale implements SimulatedService {
         return orders.all().stream().filter(it -> current().id().equals(it.saleId())).toList();
     }
 
-    List<QueueEvent> notices() {
+    List<SaleNotice> notices() {
         return notices;
     }
 }

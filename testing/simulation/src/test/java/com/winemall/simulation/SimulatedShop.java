@@ -9,7 +9,7 @@ import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.TransferAccount;
 import com.winemall.contracts.reply.AllotmentReply;
 import com.winemall.coupon.campaign.CouponTerms;
-import com.winemall.coupon.code.Code;
+import com.winemall.coupon.code.NormalizedCode;
 import com.winemall.coupon.redemption.AssignedCoupon;
 import com.winemall.orchestrator.saga.ChargeSettings;
 import com.winemall.orchestrator.saga.Decider;
@@ -164,7 +164,7 @@ final class SimulatedShop {
     }
 
     private CouponCode issue(Coupon coupon, Customer owner) {
-        var code = new Code("%016d".formatted(++ids));
+        var code = new NormalizedCode("%016d".formatted(++ids));
         coupons.add(
                 new AssignedCoupon(
                         code,
@@ -226,7 +226,7 @@ final class SimulatedShop {
         // The timer takes the wines that were called off out of the orders, as staff would.
         for (var order : sale.orders()) {
             var own = notesOf(order.id());
-            var gone = calledOff(own).minus(calledOff(own).among(Bottles.in(order)));
+            var gone = cancelledWines(own).minus(cancelledWines(own).among(Bottles.in(order)));
             own.remove(gone, true);
             own.takenOutByShop = own.takenOutByShop.plus(gone);
             own.announced = own.announced.minus(gone.among(own.announced));
@@ -238,7 +238,7 @@ final class SimulatedShop {
     }
 
     /// Returns those of the bottles that an order keeps whose wine the merchant has called off.
-    Bottles calledOff(OrderNotes of) {
+    Bottles cancelledWines(OrderNotes of) {
         return saleOf(orders.get(of.id)).stream()
                 .flatMap(it -> it.items().stream())
                 .filter(it -> it.current().cancellation() != null)

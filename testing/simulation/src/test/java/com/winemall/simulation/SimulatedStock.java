@@ -15,7 +15,7 @@ import com.winemall.product.stock.Allotment;
 import com.winemall.product.stock.Earmark;
 import com.winemall.product.stock.Hold;
 import com.winemall.product.stock.Hold.State;
-import com.winemall.product.stock.Movement;
+import com.winemall.product.stock.StockMovement;
 import com.winemall.product.stock.Stock;
 import com.winemall.product.stock.StockBatch;
 import com.winemall.simulation.SimulatedService.Following;
@@ -52,7 +52,7 @@ final class SimulatedStock implements SimulatedService {
     private final Map<ProductId, Stock> stocks = new LinkedHashMap<>();
     private final Map<ProductId, Integer> received = new HashMap<>();
     private final Map<ProductId, Integer> packSizes = new HashMap<>();
-    private final List<Movement> corrections = new ArrayList<>();
+    private final List<StockMovement> corrections = new ArrayList<>();
     private Predicate<OrderId> isSent = _ -> false;
 
     /// The messages that have not arrived yet; null unless this service lags.
@@ -224,7 +224,7 @@ final class SimulatedStock implements SimulatedService {
         work.accept(batch, following);
         batch.changedStocks().forEach(stock -> stocks.put(stock.productId(), stock));
         batch.movements().stream()
-                .filter(it -> it.kind() == Movement.Kind.CORRECTED)
+                .filter(it -> it.kind() == StockMovement.Kind.CORRECTED)
                 .forEach(corrections::add);
         batch.changedHolds().forEach(this::store);
         batch.changedAllotments().forEach(this::store);
@@ -284,7 +284,7 @@ final class SimulatedStock implements SimulatedService {
                         .lacking(stock.deficit())
                         .inPacksOf(packSizes.get(stock.productId()));
         if (stock.waiting() > 0) {
-            loaded.loadQueue(
+            loaded.loadBackorders(
                     holds.values().stream()
                             .filter(hold -> hold.productId().equals(stock.productId()))
                             .filter(hold -> hold.state() instanceof State.Waiting)
@@ -310,7 +310,7 @@ final class SimulatedStock implements SimulatedService {
                 it.quantity(),
                 it.title(),
                 it.unitPrice(),
-                it.fromQueue(),
+                it.isBackorder(),
                 new State.Expired(((State.Held) it.state()).expiresAt()));
     }
 
@@ -389,15 +389,15 @@ final class SimulatedStock implements SimulatedService {
     /// Units that have left although the books did not have them.
     int found(ProductId wine) {
         return corrected(
-                it -> it.productId().equals(wine) && it.reference().startsWith(Movement.FOUND));
+                it -> it.productId().equals(wine) && it.reference().startsWith(StockMovement.FOUND));
     }
 
     int writtenOffBy(SaleId sale) {
         return -corrected(it -> it.reference().startsWith(sale + "/"));
     }
 
-    private int corrected(Predicate<Movement> some) {
-        return corrections.stream().filter(some).mapToInt(Movement::quantity).sum();
+    private int corrected(Predicate<StockMovement> some) {
+        return corrections.stream().filter(some).mapToInt(StockMovement::quantity).sum();
     }
 
     /// Units that were paid for, sold at the counter or written off.

@@ -73,7 +73,7 @@ record SteeringStaff(Random random, SimulatedSale sale, SimulatedOrders orders, 
                 // `BallotForm` refuses an end before the draw.
                 term == 1 && end.isAfter(ballot.drawAt()) ? end : it.endsAt(),
                 it.perCustomer(),
-                it.waitingLine(),
+                it.hasWaitlist(),
                 it.arrivalsPerSecond(),
                 it.tiers(),
                 term != 2

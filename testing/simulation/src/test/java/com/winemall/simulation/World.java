@@ -206,7 +206,7 @@ final class World {
         var account = provider.accountOf(order.id());
         boolean isKept = !order.status().isEnded();
         return (isKept ? order.status() : order.reason())
-                + (isKept && stock.holdOf(order.id()).fromQueue() ? " from the queue" : "")
+                + (isKept && stock.holdOf(order.id()).isBackorder() ? " from the queue" : "")
                 + (isKept && lostItsCoupon(order) ? " at the full price" : "")
                 + (isKept && orders.paymentOf(order.id()).amount() == 0 ? " for nothing" : "")
                 + (cash.containsKey(order.id()) ? " with cash" : "")
@@ -219,7 +219,7 @@ final class World {
     private boolean lostItsCoupon(Order order) {
         return order.checkout().couponCode() != null
                 && !told.hasDiscount(order.id())
-                && stock.holdOf(order.id()).fromQueue();
+                && stock.holdOf(order.id()).isBackorder();
     }
 
     List<String> trace() {
@@ -266,7 +266,7 @@ final class World {
                 id,
                 customer,
                 List.of(line),
-                random.nextInt(3) == 0 ? WhenOutOfStock.RESERVE : WhenOutOfStock.CANCEL,
+                random.nextInt(3) == 0 ? WhenOutOfStock.BACKORDER : WhenOutOfStock.CANCEL,
                 hasCoupon
                         ? new Checkout(SimulatedCoupons.CODE.readable(), null, null, null, null)
                         : Checkout.NONE,

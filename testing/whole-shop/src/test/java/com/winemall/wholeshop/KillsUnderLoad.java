@@ -83,23 +83,23 @@ abstract class KillsUnderLoad {
         MAILBOX.empty();
         var placed = new AtomicInteger();
 
-        Map<String, Wish> wishes;
+        Map<String, Scenario> scenarios;
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             try {
                 var placing = crowd.placeAll(threads, placed);
                 killAndStart(victims, placed, PLACED_BEFORE_A_KILL);
-                wishes = placing.join();
+                scenarios = placing.join();
             } finally {
                 // After a failure, stops the requests that are still repeated.
                 threads.shutdownNow();
             }
         }
 
-        assertThat(wishes).hasSize(CUSTOMERS * ORDERS_EACH);
+        assertThat(scenarios).hasSize(CUSTOMERS * ORDERS_EACH);
         eventually(TIMEOUT).untilAsserted(() -> assertThat(pending(crowd)).isEmpty());
         var orders = crowd.orders();
-        assertThat(orders.keySet()).isEqualTo(wishes.keySet());
-        assertThat(outcomes(orders, wishes)).isEqualTo(Crowd.expectedOutcomes());
+        assertThat(orders.keySet()).isEqualTo(scenarios.keySet());
+        assertThat(outcomes(orders, scenarios)).isEqualTo(Crowd.expectedOutcomes());
         MALL.auditHolds();
         eventually(TIMEOUT).untilAsserted(() -> assertThat(untold(orders.keySet())).isEmpty());
         assertThat(mailsPerOrder(orders.keySet()).values()).allMatch(mails -> mails == 1);
@@ -190,12 +190,12 @@ abstract class KillsUnderLoad {
     }
 
     private static Map<String, Long> outcomes(
-            Map<String, JsonNode> orders, Map<String, Wish> wishes) {
+            Map<String, JsonNode> orders, Map<String, Scenario> scenarios) {
         return orders.entrySet().stream()
                 .collect(
                         groupingBy(
                                 order ->
-                                        wishes.get(order.getKey()) + " " + status(order.getValue()),
+                                        scenarios.get(order.getKey()) + " " + status(order.getValue()),
                                 counting()));
     }
 
@@ -240,7 +240,7 @@ abstract class KillsUnderLoad {
     }
 
     /// What a customer orders.
-    private enum Wish {
+    private enum Scenario {
         WITH_COUPON,
         WITH_ANOTHER_CUSTOMERS_COUPON,
         SCARCE,
@@ -291,16 +291,16 @@ abstract class KillsUnderLoad {
 
         /// @param placed counts the accepted orders
         /// @return what was ordered, by order id
-        CompletableFuture<Map<String, Wish>> placeAll(
+        CompletableFuture<Map<String, Scenario>> placeAll(
                 ExecutorService threads, AtomicInteger placed) {
             var turns = new Semaphore(AT_ONCE);
-            List<CompletableFuture<Map.Entry<String, Wish>>> orders = new ArrayList<>();
+            List<CompletableFuture<Map.Entry<String, Scenario>>> orders = new ArrayList<>();
             for (int round = 0; round < ORDERS_EACH; round++) {
                 for (int i = 0; i < customers.size(); i++) {
                     var customer = customers.get(i);
                     var next = customers.get((i + 1) % customers.size());
-                    var wish = wish(round);
-                    var body = body(wish, coupons.get(customer), coupons.get(next));
+                    var scenario = scenario(round);
+                    var body = body(scenario, coupons.get(customer), coupons.get(next));
                     orders.add(
                             CompletableFuture.supplyAsync(
                                     () -> {
@@ -308,7 +308,7 @@ abstract class KillsUnderLoad {
                                         try {
                                             var id = place(customer, body);
                                             placed.incrementAndGet();
-                                            return Map.entry(id, wish);
+                                            return Map.entry(id, scenario);
                                         } finally {
                                             turns.release();
                                         }
@@ -337,16 +337,16 @@ abstract class KillsUnderLoad {
             return orders;
         }
 
-        private static Wish wish(int round) {
+        private static Scenario scenario(int round) {
             return switch (round) {
-                case 0 -> Wish.WITH_COUPON;
-                case 1 -> Wish.WITH_ANOTHER_CUSTOMERS_COUPON;
-                default -> round < 2 + SCARCE_EACH ? Wish.SCARCE : Wish.TWO_LINES;
+                case 0 -> Scenario.WITH_COUPON;
+                case 1 -> Scenario.WITH_ANOTHER_CUSTOMERS_COUPON;
+                default -> round < 2 + SCARCE_EACH ? Scenario.SCARCE : Scenario.TWO_LINES;
             };
         }
 
-        private Map<String, Object> body(Wish wish, String own, String anothers) {
-            return switch (wish) {
+        private Map<String, Object> body(Scenario scenario, String own, String anothers) {
+            return switch (scenario) {
                 case WITH_COUPON -> Map.of("lines", List.of(line(plenty)), "couponCode", own);
                 case WITH_ANOTHER_CUSTOMERS_COUPON ->
                         Map.of("lines", List.of(line(plenty)), "couponCode", anothers);

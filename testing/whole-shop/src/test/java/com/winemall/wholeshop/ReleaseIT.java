@@ -51,7 +51,7 @@ class ReleaseIT {
         var event = "/api/events/" + id;
         var customers = Customers.make(2, MALL.admin());
         var first = customers.getFirst();
-        var queued = customers.getLast();
+        var waitlisted = customers.getLast();
 
         eventually(TIMEOUT).until(() -> get(event).path("missing").asInt(0) == 1);
         post(product + "/receipts", Map.of("quantity", 3, "reference", "pallet", "eventId", id))
@@ -67,7 +67,7 @@ class ReleaseIT {
                         first.accessToken(),
                         Map.of("method", "CARD", "token", "tok_ok"))
                 .expect(200, 202);
-        enter(event, queued).expect(202);
+        enter(event, waitlisted).expect(202);
 
         eventually(TIMEOUT)
                 .until(() ->
@@ -77,7 +77,7 @@ class ReleaseIT {
                 payable(
                         eventually(TIMEOUT)
                                 .until(
-                                        () -> own(event + "/entries/me", queued),
+                                        () -> own(event + "/entries/me", waitlisted),
                                         it -> it.has("orderId")));
         var due = Instant.parse(get(served).get("paymentDueAt").asString());
         assertThat(due).isAfter(Instant.now().plus(Duration.ofHours(23)));
@@ -87,11 +87,11 @@ class ReleaseIT {
                 .put(event + "/wishes/me", first.accessToken(), Map.of("quantity", 2))
                 .expect(200);
         post(event + "/close", Map.of()).expect(200);
-        var wish =
+        var request =
                 eventually(TIMEOUT)
                         .until(() -> own(event + "/wishes/me", first), it -> it.has("orderId"));
-        assertThat(wish.get("granted").asInt()).isEqualTo(1);
-        var wished = payable(wish);
+        assertThat(request.get("granted").asInt()).isEqualTo(1);
+        var granted = payable(request);
         MALL.auditHolds();
 
         post(event + "/cancellation", Map.of("message", "The pallet fell.")).expect(200);
@@ -99,7 +99,7 @@ class ReleaseIT {
                 .until(() ->
                         get(product + "/stock").get("onHand").asInt() == 3
                                 && get(product + "/stock").get("held").asInt() == 0);
-        assertThat(List.of(paid, served, wished))
+        assertThat(List.of(paid, served, granted))
                 .allMatch(order -> get(order).get("status").asString().equals("CANCELLED"));
         eventually(TIMEOUT)
                 .untilAsserted(() ->
@@ -111,7 +111,7 @@ class ReleaseIT {
                         assertThat(mailbox.newest(100))
                                 .filteredOn(mail -> mail.text().contains("The pallet fell."))
                                 .extracting(mail -> mail.to())
-                                .contains(first.email(), queued.email()));
+                                .contains(first.email(), waitlisted.email()));
         MALL.auditHolds();
     }
 

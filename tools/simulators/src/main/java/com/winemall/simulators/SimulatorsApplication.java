@@ -1,7 +1,7 @@
 package com.winemall.simulators;
 
 import com.winemall.simulators.beacon.BeaconSimulator;
-import com.winemall.simulators.factory.FactorySimulator;
+import com.winemall.simulators.supplier.SupplierSimulator;
 import com.winemall.simulators.payments.PaymentsSimulator;
 import com.winemall.simulators.ses.SesSimulator;
 import java.io.IOException;
@@ -20,7 +20,7 @@ public final class SimulatorsApplication {
     private static final Map<String, Class<?>> SIMULATORS =
             Map.of(
                     "mailbox", SesSimulator.class,
-                    "factory", FactorySimulator.class,
+                    "factory", SupplierSimulator.class,
                     "beacon", BeaconSimulator.class,
                     "payments", PaymentsSimulator.class);
 

@@ -6,7 +6,7 @@ import com.winemall.settings.Languages;
 import com.winemall.spreadsheets.ColumnChoice;
 import com.winemall.spreadsheets.ColumnChoices;
 import com.winemall.spreadsheets.FilePreview;
-import com.winemall.spreadsheets.Sheets;
+import com.winemall.spreadsheets.SpreadsheetReader;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
@@ -67,7 +67,7 @@ class CustomerImportController {
     @RolesAllowed("ADMIN")
     @PostMapping(path = "/columns", consumes = MediaType.APPLICATION_OCTET_STREAM_VALUE)
     FilePreview customerColumns(ColumnChoice choice, @RequestBody byte[] file) {
-        return choices.preview(CustomerFile.LAYOUT, Sheets.read(file), choice);
+        return choices.preview(CustomerFile.LAYOUT, SpreadsheetReader.read(file), choice);
     }
 
     /// Importing the same file again changes nothing.
@@ -118,7 +118,7 @@ class CustomerImportController {
         var options =
                 new ImportCustomersHandler.Options(groupName(group), language(locale), dryRun);
         var statement = statement(consentsGivenWhere, consentsGivenUntil, caller);
-        var mapped = choices.read(CustomerFile.LAYOUT, Sheets.read(file), choice);
+        var mapped = choices.read(CustomerFile.LAYOUT, SpreadsheetReader.read(file), choice);
         var report = new ImportReport();
         var rows =
                 new CustomerFile(settings.get().zone(), clock.instant(), statement, report)

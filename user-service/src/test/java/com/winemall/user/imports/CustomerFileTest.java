@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import com.winemall.spreadsheets.ColumnChoice;
 import com.winemall.spreadsheets.ColumnMapping;
-import com.winemall.spreadsheets.Sheets;
+import com.winemall.spreadsheets.SpreadsheetReader;
 import com.winemall.user.imports.ImportReport.CustomerRemark;
 import com.winemall.user.member.ConsentStatement;
 import java.nio.charset.Charset;
@@ -268,7 +268,7 @@ class CustomerFileTest {
         var mapped =
                 ColumnMapping.read(
                         CustomerFile.LAYOUT,
-                        Sheets.read(file.getBytes(encoding)),
+                        SpreadsheetReader.read(file.getBytes(encoding)),
                         ColumnChoice.NONE);
         return new CustomerFile(SEOUL, NOW, null, report).read(mapped);
     }
@@ -281,7 +281,7 @@ class CustomerFileTest {
     private List<String> decisions(String file, ColumnChoice choice) {
         var statement = new ConsentStatement("Checkout", LocalDate.of(2026, 1, 1), "Lee Jun", NOW);
         var mapped =
-                ColumnMapping.read(CustomerFile.LAYOUT, Sheets.read(file.getBytes(UTF_8)), choice);
+                ColumnMapping.read(CustomerFile.LAYOUT, SpreadsheetReader.read(file.getBytes(UTF_8)), choice);
         var rows = new CustomerFile(SEOUL, NOW, statement, report).read(mapped);
         return rows.stream()
                 .map(it -> it.consentAt() != null ? "agrees" : it.refuses() ? "refuses" : "neither")

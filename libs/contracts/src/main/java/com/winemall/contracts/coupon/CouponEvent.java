@@ -41,7 +41,7 @@ public sealed interface CouponEvent extends Message {
     /// @param position from 1
     /// @param campaignName only when the member has just joined, not when the queue has moved
     @WireName("CouponQueued")
-    record CouponQueued(
+    record CouponWaitlisted(
             CampaignId campaignId,
             CustomerId customerId,
             long version,
@@ -54,7 +54,7 @@ public sealed interface CouponEvent extends Message {
     ///
     /// @param closed whether the campaign ended; otherwise the member left
     @WireName("CouponQueueLeft")
-    record CouponQueueLeft(
+    record CouponWaitlistLeft(
             CampaignId campaignId,
             CustomerId customerId,
             long version,

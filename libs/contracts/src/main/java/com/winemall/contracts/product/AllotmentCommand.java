@@ -75,7 +75,8 @@ public sealed interface AllotmentCommand extends ProductCommand {
 
     /// The sale is over: return its unsold units to the stock.
     ///
-    /// @param heir another sale that gets them instead, if it is planned or open with this product
+    /// @param heir the target release, which gets them instead if it is planned or open with this
+    ///   product
     /// @param writtenOff as in `ReduceAllotment`, which this command may overtake; absent if there
     ///   are none
     @WireName("ReturnAllotment")

@@ -7,9 +7,9 @@ import com.winemall.firstcome.pool.AdmissionResult;
 import com.winemall.firstcome.pool.AdmissionState;
 import com.winemall.firstcome.pool.AdmissionStatus;
 import com.winemall.firstcome.pool.Arrival;
-import com.winemall.firstcome.pool.Attempt;
-import com.winemall.firstcome.pool.Attempt.Wait;
-import com.winemall.firstcome.pool.Entry;
+import com.winemall.firstcome.pool.AdmissionAttempt;
+import com.winemall.firstcome.pool.AdmissionAttempt.Wait;
+import com.winemall.firstcome.pool.StreamEntry;
 import com.winemall.firstcome.pool.FirstComeLimits;
 import com.winemall.firstcome.pool.LeaveResult;
 import com.winemall.firstcome.pool.Lot;
@@ -110,7 +110,7 @@ public class AdmissionService {
     ///
     /// @param arrivals a few hundred at most, because Redis does nothing else while it decides them
     /// @return one for each arrival
-    public List<Attempt> attempt(UUID poolId, List<Arrival> arrivals) {
+    public List<AdmissionAttempt> attempt(UUID poolId, List<Arrival> arrivals) {
         if (arrivals.isEmpty()) {
             return List.of();
         }
@@ -124,7 +124,7 @@ public class AdmissionService {
         var entries = entered.entries();
         var refusals = writer.write(entries);
 
-        List<Attempt> attempts = new ArrayList<>();
+        List<AdmissionAttempt> attempts = new ArrayList<>();
         List<Integer> repeated = new ArrayList<>();
         for (int i = 0; i < arrivals.size(); i++) {
             var reply = entered.replies().get(i);
@@ -147,38 +147,38 @@ public class AdmissionService {
     /// Repeats the arrivals with new references. An earlier attempt may have become an admission
     /// that PostgreSQL refused. Its row keeps the reference, so a second row with the same
     /// reference could never be stored.
-    private List<Attempt> repeat(UUID poolId, List<Arrival> arrivals) {
+    private List<AdmissionAttempt> repeat(UUID poolId, List<Arrival> arrivals) {
         return attempt(poolId, arrivals.stream().map(it -> it.withReference(ids.next())).toList());
     }
 
-    private Attempt attempt(ScriptReply reply, UUID person, Map<String, String> refusals) {
+    private AdmissionAttempt attempt(ScriptReply reply, UUID person, Map<String, String> refusals) {
         return switch (reply.text(0)) {
-            case SOON -> new Attempt.Again(Duration.ofMillis(reply.number(1)), Wait.TURN);
+            case SOON -> new AdmissionAttempt.Again(Duration.ofMillis(reply.number(1)), Wait.TURN);
             case IN_LOTTERY, DRAWN_SOON -> attemptWithLot(reply, refusals);
-            case UNWRITTEN -> new Attempt.Again(ATTEMPT_DELAY, Wait.TURN);
-            case BEHIND -> new Attempt.Again(DRAW_DELAY, Wait.DRAW);
+            case UNWRITTEN -> new AdmissionAttempt.Again(ATTEMPT_DELAY, Wait.TURN);
+            case BEHIND -> new AdmissionAttempt.Again(DRAW_DELAY, Wait.DRAW);
             case NOT_READY -> {
                 var absent = absentPools.get(reply.poolId(), this::unlessExpected);
                 if (absent.isPresent()) {
-                    yield new Attempt.Decided(absent.get());
+                    yield new AdmissionAttempt.Decided(absent.get());
                 }
                 dirtyPools.add(reply.poolId());
-                yield new Attempt.Again(DELAY_MAX, Wait.TURN);
+                yield new AdmissionAttempt.Again(DELAY_MAX, Wait.TURN);
             }
-            default -> new Attempt.Decided(result(reply, person, refusals));
+            default -> new AdmissionAttempt.Decided(result(reply, person, refusals));
         };
     }
 
     /// A lot is not stored if its pool was rebuilt meanwhile. It is then taken again, with the same
     /// time of arrival.
-    private static Attempt attemptWithLot(ScriptReply reply, Map<String, String> refusals) {
-        var entry = (Entry.OfLot) reply.entry(1);
+    private static AdmissionAttempt attemptWithLot(ScriptReply reply, Map<String, String> refusals) {
+        var entry = (StreamEntry.OfLot) reply.entry(1);
         if (refusals.containsKey(entry.id())) {
-            return new Attempt.Again(DELAY_MAX, Wait.TURN);
+            return new AdmissionAttempt.Again(DELAY_MAX, Wait.TURN);
         }
         return reply.text(0).equals(IN_LOTTERY)
-                ? new Attempt.Decided(new AdmissionResult.InLottery(entry.lot()))
-                : new Attempt.Again(Duration.ofMillis(reply.number(2)), Wait.OPENING);
+                ? new AdmissionAttempt.Decided(new AdmissionResult.InLottery(entry.lot()))
+                : new AdmissionAttempt.Again(Duration.ofMillis(reply.number(2)), Wait.OPENING);
     }
 
     /// Returns the answer for a pool that Redis does not have. Returns empty if the pool exists and
@@ -240,7 +240,7 @@ public class AdmissionService {
         var result = tryToLeave(poolId, person, item);
         if (result == LeaveResult.NOT_READY) {
             if (absentPools.get(poolId, this::unlessExpected).isPresent()) {
-                return LeaveResult.NOT_IN_QUEUE;
+                return LeaveResult.NOT_WAITING;
             }
             dirtyPools.add(poolId);
         }
@@ -258,13 +258,13 @@ public class AdmissionService {
             // the queue, and has to leave again.
             case "LEFT" ->
                     isFirstStored(reply.entries(1)) ? LeaveResult.LEFT : LeaveResult.NOT_READY;
-            case "NOT_ENTERED" -> LeaveResult.NOT_IN_QUEUE;
+            case "NOT_ENTERED" -> LeaveResult.NOT_WAITING;
             case NOT_READY -> LeaveResult.NOT_READY;
             default -> throw new IllegalStateException("unknown reply " + reply.text(0));
         };
     }
 
-    private boolean isFirstStored(List<Entry> entries) {
+    private boolean isFirstStored(List<StreamEntry> entries) {
         return entries.isEmpty() || !writer.write(entries).containsKey(entries.getFirst().id());
     }
 
@@ -302,7 +302,7 @@ public class AdmissionService {
         Map<Integer, Long> positions = new HashMap<>(reply.positions(2));
         for (var change : entry.changes()) {
             int item = change.admission().item();
-            if (change.change() == Entry.Change.ADMITTED) {
+            if (change.change() == StreamEntry.Change.ADMITTED) {
                 lines.add(change.admission());
             } else if (refusals.containsKey(entry.id()) || refusals.containsKey(change.id())) {
                 leave(reply.poolId(), person, item);

@@ -3,14 +3,14 @@ package com.winemall.firstcome.admission;
 import com.winemall.firstcome.pool.Admission;
 import com.winemall.firstcome.pool.AdmissionRow;
 import com.winemall.firstcome.pool.AdmissionState;
-import com.winemall.firstcome.pool.Entry;
+import com.winemall.firstcome.pool.StreamEntry;
 import com.winemall.firstcome.pool.FirstComeLimits;
 import com.winemall.firstcome.pool.ItemKey;
 import com.winemall.firstcome.pool.PoolOwner;
 import com.winemall.firstcome.pool.PoolRow;
 import com.winemall.firstcome.pool.PoolState;
 import com.winemall.firstcome.pool.PoolTerms;
-import com.winemall.firstcome.pool.QueuePosition;
+import com.winemall.firstcome.pool.WaitlistPosition;
 import com.winemall.firstcome.postgres.JdbcAdmissions;
 import com.winemall.firstcome.postgres.JdbcPools;
 import com.winemall.firstcome.postgres.Lots;
@@ -69,7 +69,7 @@ public class EntryWriter implements CommitOwner {
     private final Clock clock;
     private final TransactionOperations transaction;
     private final DirtyPools dirtyPools;
-    private final GroupCommit<List<Entry>, Map<String, String>> commits;
+    private final GroupCommit<List<StreamEntry>, Map<String, String>> commits;
 
     EntryWriter(
             Lots lots,
@@ -108,7 +108,7 @@ public class EntryWriter implements CommitOwner {
     /// stored alone, so that an entry with an error fails only its own person.
     ///
     /// @return the reason for each entry or change that was not stored, by its id
-    public Map<String, String> write(List<Entry> entries) {
+    public Map<String, String> write(List<StreamEntry> entries) {
         try {
             return entries.isEmpty() ? Map.of() : commits.commit(entries);
         } catch (RuntimeException e) {
@@ -131,12 +131,12 @@ public class EntryWriter implements CommitOwner {
             writeBatch(
                     List.of(
                             invented.stream()
-                                    .<Entry>map(it ->
-                                            new Entry.Changed(
+                                    .<StreamEntry>map(it ->
+                                            new StreamEntry.Changed(
                                                     it.poolId(),
                                                     "0-" + it.ticket(),
                                                     epoch,
-                                                    Entry.Change.ADMITTED,
+                                                    StreamEntry.Change.ADMITTED,
                                                     it,
                                                     0,
                                                     false))
@@ -145,7 +145,7 @@ public class EntryWriter implements CommitOwner {
     }
 
     /// An entry that fails stays in the pool's stream, where a `ReconcilerWorker` finds it.
-    private Map<String, String> writeAlone(Entry entry) {
+    private Map<String, String> writeAlone(StreamEntry entry) {
         try {
             return commits.commit(List.of(entry));
         } catch (RuntimeException e) {
@@ -168,8 +168,8 @@ public class EntryWriter implements CommitOwner {
                 || Outage.isCauseOf(failure);
     }
 
-    private List<Map<String, String>> writeBatch(List<List<Entry>> requests) {
-        List<Entry> entries = requests.stream().flatMap(List::stream).toList();
+    private List<Map<String, String>> writeBatch(List<List<StreamEntry>> requests) {
+        List<StreamEntry> entries = requests.stream().flatMap(List::stream).toList();
         var batch = new Batch(entries);
         entries.forEach(batch::decide);
         batch.store();
@@ -182,10 +182,10 @@ public class EntryWriter implements CommitOwner {
     ///
     /// Entries of an earlier epoch are left out. A former primary that still answers would
     /// otherwise take them for stored, and confirm them to a repeated request.
-    private void acknowledge(List<Entry> entries, Map<Entry, String> refusals) {
+    private void acknowledge(List<StreamEntry> entries, Map<StreamEntry, String> refusals) {
         entries.stream()
                 .filter(entry -> !STALE.equals(refusals.get(entry)))
-                .collect(Collectors.groupingBy(Entry::poolId))
+                .collect(Collectors.groupingBy(StreamEntry::poolId))
                 .forEach((poolId, ofPool) -> {
                     try {
                         scripts.stored(poolId, ofPool, refusals.keySet());
@@ -211,14 +211,14 @@ public class EntryWriter implements CommitOwner {
 
         private final Map<ItemKey, Long> takenUnits = new HashMap<>();
         private final Map<Ticket, Long> positions = new HashMap<>();
-        private final Map<Ticket, Entry.Changed> admitted = new HashMap<>();
-        private final List<Entry.OfLot> changedLots = new ArrayList<>();
+        private final Map<Ticket, StreamEntry.Changed> admitted = new HashMap<>();
+        private final List<StreamEntry.OfLot> changedLots = new ArrayList<>();
 
         /// The id would not do as a key, because it is unique only within one pool and epoch.
-        private final Map<Entry, String> refusals = new HashMap<>();
+        private final Map<StreamEntry, String> refusals = new HashMap<>();
 
-        Batch(List<Entry> entries) {
-            poolRows = pools.lock(entries.stream().map(Entry::poolId).distinct().toList());
+        Batch(List<StreamEntry> entries) {
+            poolRows = pools.lock(entries.stream().map(StreamEntry::poolId).distinct().toList());
             List<Admission> ofEntries = new ArrayList<>();
             for (var entry : entries) {
                 entry.changes().forEach(it -> ofEntries.add(it.admission()));
@@ -229,18 +229,18 @@ public class EntryWriter implements CommitOwner {
             }
         }
 
-        Map<String, String> refusalsOf(List<Entry> entries) {
+        Map<String, String> refusalsOf(List<StreamEntry> entries) {
             Map<String, String> byId = new HashMap<>();
             entries.stream()
                     .flatMap(entry ->
-                            Stream.<Entry>concat(Stream.of(entry), entry.changes().stream()))
+                            Stream.<StreamEntry>concat(Stream.of(entry), entry.changes().stream()))
                     .forEach(it ->
                             Optional.ofNullable(refusals.get(it))
                                     .ifPresent(reason -> byId.put(it.id(), reason)));
             return byId;
         }
 
-        void decide(Entry entry) {
+        void decide(StreamEntry entry) {
             var pool = poolRows.get(entry.poolId());
             if (pool == null || entry.epoch() != pool.epoch()) {
                 // The pool was rebuilt in Redis after this entry was decided, and the rebuilt pool
@@ -248,13 +248,13 @@ public class EntryWriter implements CommitOwner {
                 refusals.put(entry, STALE);
                 return;
             }
-            if (entry instanceof Entry.OfLot lot) {
+            if (entry instanceof StreamEntry.OfLot lot) {
                 changedLots.add(lot);
             }
             // The lines of one admission are refused together.
             var refusal =
                     entry.changes().stream()
-                            .filter(it -> it.change() == Entry.Change.ADMITTED)
+                            .filter(it -> it.change() == StreamEntry.Change.ADMITTED)
                             .flatMap(it -> whyNot(it.admission(), pool).stream())
                             .findFirst();
             for (var decision : entry.changes()) {
@@ -276,7 +276,7 @@ public class EntryWriter implements CommitOwner {
         }
 
         /// @param refusal does not apply to an admission that is stored already
-        private void admit(Entry.Changed entry, @Nullable String refusal) {
+        private void admit(StreamEntry.Changed entry, @Nullable String refusal) {
             var admission = entry.admission();
             var ticket = Ticket.of(admission);
             var row = row(ticket);
@@ -293,7 +293,7 @@ public class EntryWriter implements CommitOwner {
             }
         }
 
-        private void join(Entry.Changed entry, PoolRow pool) {
+        private void join(StreamEntry.Changed entry, PoolRow pool) {
             var admission = entry.admission();
             var ticket = Ticket.of(admission);
             if (row(ticket) != null) {
@@ -312,14 +312,14 @@ public class EntryWriter implements CommitOwner {
             }
         }
 
-        private void leave(Entry.Changed entry) {
+        private void leave(StreamEntry.Changed entry) {
             var row = row(Ticket.of(entry.admission()));
             if (row == null || row.state() == AdmissionState.WAITING) {
                 change(entry.admission(), AdmissionState.LEFT, entry.unserved() ? UNSERVED : null);
             }
         }
 
-        private void refuse(Entry.Changed entry, String reason) {
+        private void refuse(StreamEntry.Changed entry, String reason) {
             refusals.put(entry, reason);
             change(entry.admission(), AdmissionState.REFUSED, reason);
         }
@@ -371,7 +371,7 @@ public class EntryWriter implements CommitOwner {
             notifyOwner(
                     inState(
                             AdmissionState.REFUSED,
-                            row -> SOLD_OUT.equals(row.code()) && row.admission().fromQueue()),
+                            row -> SOLD_OUT.equals(row.code()) && row.admission().fromWaitlist()),
                     owner::unserved);
             // Redis still counts the units of refused admissions as held, so their pools are
             // reconciled.
@@ -393,9 +393,9 @@ public class EntryWriter implements CommitOwner {
                     .toList();
         }
 
-        private QueuePosition position(Admission admission) {
+        private WaitlistPosition position(Admission admission) {
             long position = Objects.requireNonNull(positions.get(Ticket.of(admission)));
-            return new QueuePosition(
+            return new WaitlistPosition(
                     admission.poolId(),
                     admission.item(),
                     admission.person(),

@@ -1,6 +1,6 @@
 package com.winemall.firstcome.batches;
 
-import com.winemall.firstcome.pool.Attempt;
+import com.winemall.firstcome.pool.AdmissionAttempt;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
@@ -52,7 +52,7 @@ public interface EntryApi<C> {
                 }
                 case Decision.Again(var after, var waitsFor) -> {
                     LockSupport.parkNanos(after.toNanos());
-                    waited = waitsFor == Attempt.Wait.TURN ? waited.plus(after) : waited;
+                    waited = waitsFor == AdmissionAttempt.Wait.TURN ? waited.plus(after) : waited;
                 }
             }
         }
@@ -67,6 +67,6 @@ public interface EntryApi<C> {
         record Answer(Supplier<ResponseEntity<?>> response) implements Decision {}
 
         /// The gateway sends the entry again after this time.
-        record Again(Duration after, Attempt.Wait waitsFor) implements Decision {}
+        record Again(Duration after, AdmissionAttempt.Wait waitsFor) implements Decision {}
     }
 }

@@ -2,7 +2,7 @@ package com.winemall.firstcome.batches;
 
 import com.winemall.firstcome.admission.EntryWriter;
 import com.winemall.firstcome.batches.EntryApi.Decision;
-import com.winemall.firstcome.pool.Attempt;
+import com.winemall.firstcome.pool.AdmissionAttempt;
 import com.winemall.firstcome.redis.Watermarks;
 import com.winemall.starter.messaging.outbox.RushDetector;
 import com.winemall.starter.web.Caller;
@@ -109,7 +109,7 @@ public class EntryBatches {
 
         void setAsideUnlessFirstCome(Slot<C> slot) {
             if (slot.command != null && !api.isFirstCome(slot.command)) {
-                slot.decision = new Decision.Again(Duration.ZERO, Attempt.Wait.SIDE_BATCH);
+                slot.decision = new Decision.Again(Duration.ZERO, AdmissionAttempt.Wait.SIDE_BATCH);
             }
         }
 
@@ -232,11 +232,11 @@ public class EntryBatches {
     /// Has either a response or the other two fields.
     ///
     /// @param againAfter milliseconds after which the gateway sends the entry in another batch
-    /// @param waitsFor of an entry that is sent again; see [Attempt.Again]
+    /// @param waitsFor of an entry that is sent again; see [AdmissionAttempt.Again]
     public record Reply(
             @Nullable Response response,
             @Nullable Long againAfter,
-            Attempt.@Nullable Wait waitsFor) {}
+            AdmissionAttempt.@Nullable Wait waitsFor) {}
 
     /// The response for the customer.
     ///

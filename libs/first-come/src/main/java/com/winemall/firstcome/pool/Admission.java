@@ -55,7 +55,7 @@ public record Admission(
     }
 
     /// Whether the person waited in the queue.
-    public boolean fromQueue() {
+    public boolean fromWaitlist() {
         return admittedAt != null && !admittedAt.equals(arrivedAt);
     }
 }

@@ -16,7 +16,7 @@ public interface PoolOwner {
     Map<Admission, String> admitted(List<Admission> admissions);
 
     /// These people have joined the queue.
-    void joined(List<QueuePosition> people);
+    void joined(List<WaitlistPosition> people);
 
     /// These people have left the queue.
     void left(List<Admission> admissions);
@@ -42,7 +42,7 @@ public interface PoolOwner {
     ///
     /// @param head the first people in each queue, in order
     /// @param at when they had these positions; they may have been admitted since
-    void moved(List<QueuePosition> head, Instant at);
+    void moved(List<WaitlistPosition> head, Instant at);
 
     /// Called before the pool is locked to settle items, perhaps more than once. If the owner
     /// changes pools elsewhere while it holds a lock of its own, it must take that lock here. The

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 public record PoolRow(
         UUID poolId,
         List<ItemRow> items,
-        boolean hasQueue,
+        boolean hasWaitlist,
         int rate,
         Instant opensAt,
         @Nullable Instant closesAt,

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// @param poolId the id of the sale or the coupon campaign that gives out the units
 /// @param item its position in the pool, from 0
 /// @param perPerson how many units of the item one person may have
-/// @param hasQueue whether people may wait for units that are given back
+/// @param hasWaitlist whether people may wait for units that are given back
 /// @param rate how many arrivals are let in each second; further ones get a ticket of the waiting
 ///   room. With 0 there is no waiting room.
 /// @param opensAt by the clock of Redis
@@ -20,7 +20,7 @@ public record PoolTerms(
         int item,
         long quantity,
         int perPerson,
-        boolean hasQueue,
+        boolean hasWaitlist,
         int rate,
         Instant opensAt,
         @Nullable Instant closesAt) {
@@ -30,10 +30,10 @@ public record PoolTerms(
             UUID poolId,
             long quantity,
             int perPerson,
-            boolean hasQueue,
+            boolean hasWaitlist,
             int rate,
             Instant opensAt,
             @Nullable Instant closesAt) {
-        this(poolId, poolId, 0, quantity, perPerson, hasQueue, rate, opensAt, closesAt);
+        this(poolId, poolId, 0, quantity, perPerson, hasWaitlist, rate, opensAt, closesAt);
     }
 }

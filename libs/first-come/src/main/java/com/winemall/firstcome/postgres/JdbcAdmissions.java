@@ -11,7 +11,7 @@ import com.winemall.firstcome.pool.Admission;
 import com.winemall.firstcome.pool.AdmissionRow;
 import com.winemall.firstcome.pool.AdmissionState;
 import com.winemall.firstcome.pool.ItemKey;
-import com.winemall.firstcome.pool.LastGiven;
+import com.winemall.firstcome.pool.PoolSequences;
 import com.winemall.firstcome.pool.UnsyncedEnd;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -84,7 +84,7 @@ public class JdbcAdmissions {
                             end,
                             up_to, item
                         from unnest(:pools::uuid[], :tickets, :people::uuid[], :references::uuid[],
-                            :requests, :quantities, :states, :numbers::bigint[], :fromQueue,
+                            :requests, :quantities, :states, :numbers::bigint[], :fromWaitlist,
                             :arrived::timestamptz[], :admitted::timestamptz[], :codes, :upTo, :items)
                             as written (pool_id, ticket, person, reference, request, quantity,
                                 state, number, from_queue, arrived_at, admitted_at, code, up_to, item)
@@ -103,7 +103,7 @@ public class JdbcAdmissions {
                 .param("quantities", ints(rows, row -> row.admission().quantity()))
                 .param("states", texts(rows, AdmissionRow::state))
                 .param("numbers", texts(rows, row -> row.admission().number()))
-                .param("fromQueue", booleans(rows, row -> row.admission().fromQueue()))
+                .param("fromWaitlist", booleans(rows, row -> row.admission().fromWaitlist()))
                 .param("arrived", texts(rows, row -> row.admission().arrivedAt()))
                 .param("admitted", texts(rows, row -> row.admission().admittedAt()))
                 .param("codes", texts(rows, AdmissionRow::code))
@@ -263,14 +263,14 @@ public class JdbcAdmissions {
                 .list();
     }
 
-    public LastGiven last(UUID poolId) {
+    public PoolSequences last(UUID poolId) {
         return jdbc.sql(
                         """
                         select coalesce(max(ticket), 0) as ticket, coalesce(max(number), 0) as number
                         from place where pool_id = :id
                         """)
                 .param("id", poolId)
-                .query((row, _) -> new LastGiven(row.getLong("ticket"), row.getLong("number")))
+                .query((row, _) -> new PoolSequences(row.getLong("ticket"), row.getLong("number")))
                 .single();
     }
 
@@ -284,11 +284,11 @@ public class JdbcAdmissions {
     }
 
     /// Returns what [#last] would be if no ticket and no number were left out.
-    public LastGiven counts(UUID poolId) {
+    public PoolSequences counts(UUID poolId) {
         return jdbc.sql(
                         "select count(*) as tickets, count(distinct number) as numbers from place where pool_id = :id")
                 .param("id", poolId)
-                .query((row, _) -> new LastGiven(row.getLong("tickets"), row.getLong("numbers")))
+                .query((row, _) -> new PoolSequences(row.getLong("tickets"), row.getLong("numbers")))
                 .single();
     }
 

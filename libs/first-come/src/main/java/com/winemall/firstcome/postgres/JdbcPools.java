@@ -11,7 +11,7 @@ import com.winemall.firstcome.pool.ItemRow;
 import com.winemall.firstcome.pool.PoolRow;
 import com.winemall.firstcome.pool.PoolState;
 import com.winemall.firstcome.pool.PoolTerms;
-import com.winemall.firstcome.pool.SecondCount;
+import com.winemall.firstcome.pool.CountPerSecond;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -43,7 +43,7 @@ public class JdbcPools {
                         on conflict (pool_id) do nothing
                         """)
                 .param("id", terms.poolId())
-                .param("line", terms.hasQueue())
+                .param("line", terms.hasWaitlist())
                 .param("rate", terms.rate())
                 .param("opensAt", utc(terms.opensAt()))
                 .param("closesAt", utc(terms.closesAt()))
@@ -211,7 +211,7 @@ public class JdbcPools {
     }
 
     /// If a counter exists already, the larger value is kept.
-    public void saveCounts(UUID poolId, List<SecondCount> counts) {
+    public void saveCounts(UUID poolId, List<CountPerSecond> counts) {
         jdbc.sql(
                         """
                         insert into pool_second (pool_id, at, code, count)
@@ -221,9 +221,9 @@ public class JdbcPools {
                         set count = excluded.count where pool_second.count < excluded.count
                         """)
                 .param("id", poolId)
-                .param("ats", texts(counts, SecondCount::at))
-                .param("codes", texts(counts, SecondCount::code))
-                .param("counts", longs(counts, SecondCount::count))
+                .param("ats", texts(counts, CountPerSecond::at))
+                .param("codes", texts(counts, CountPerSecond::code))
+                .param("counts", longs(counts, CountPerSecond::count))
                 .update();
     }
 
@@ -302,11 +302,11 @@ public class JdbcPools {
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
-    public List<SecondCount> counts(UUID poolId) {
+    public List<CountPerSecond> counts(UUID poolId) {
         return jdbc.sql("select at, code, count from pool_second where pool_id = :id order by at")
                 .param("id", poolId)
                 .query((row, _) ->
-                        new SecondCount(
+                        new CountPerSecond(
                                 instant(row, "at"), row.getString("code"), row.getLong("count")))
                 .list();
     }

@@ -5,7 +5,7 @@ import static com.winemall.starter.database.jdbc.SqlArrays.longs;
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
-import com.winemall.firstcome.pool.Entry;
+import com.winemall.firstcome.pool.StreamEntry;
 import com.winemall.firstcome.pool.Lot;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -43,7 +43,7 @@ public class Lots {
     }
 
     /// Stores the newest change of each lot, unless its row has a newer one.
-    public void save(List<Entry.OfLot> changes) {
+    public void save(List<StreamEntry.OfLot> changes) {
         if (changes.isEmpty()) {
             return;
         }
@@ -65,7 +65,7 @@ public class Lots {
                             epoch = excluded.epoch, version = excluded.version
                         where (lot.epoch, lot.version) < (excluded.epoch, excluded.version)
                         """)
-                .param("pools", texts(changes, Entry.OfLot::poolId))
+                .param("pools", texts(changes, StreamEntry.OfLot::poolId))
                 .param("people", texts(changes, it -> it.lot().person()))
                 .param("draws", texts(changes, it -> it.lot().drawAt()))
                 .param("hashes", texts(changes, it -> it.lot().hash()))
@@ -80,14 +80,14 @@ public class Lots {
                 .param("references", texts(changes, it -> it.lot().reference()))
                 .param("states", texts(changes, it -> it.lot().state()))
                 .param("arrivals", texts(changes, it -> it.lot().arrival()))
-                .param("epochs", ints(changes, Entry.OfLot::epoch))
-                .param("versions", longs(changes, Entry.OfLot::version))
+                .param("epochs", ints(changes, StreamEntry.OfLot::epoch))
+                .param("versions", longs(changes, StreamEntry.OfLot::version))
                 .update();
     }
 
     /// Stores those of these lots that have no row. They count as older than any change.
     public void addMissing(List<Lot> lots) {
-        save(lots.stream().map(lot -> new Entry.OfLot("", 0, 0, lot)).toList());
+        save(lots.stream().map(lot -> new StreamEntry.OfLot("", 0, 0, lot)).toList());
     }
 
     /// Returns the next lots in the order of their draws.

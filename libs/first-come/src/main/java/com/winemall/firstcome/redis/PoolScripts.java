@@ -4,13 +4,13 @@ import com.winemall.firstcome.pool.Admission;
 import com.winemall.firstcome.pool.AdmissionRow;
 import com.winemall.firstcome.pool.AdmissionState;
 import com.winemall.firstcome.pool.Arrival;
-import com.winemall.firstcome.pool.Entry;
+import com.winemall.firstcome.pool.StreamEntry;
 import com.winemall.firstcome.pool.FirstComeLimits;
-import com.winemall.firstcome.pool.LastGiven;
+import com.winemall.firstcome.pool.PoolSequences;
 import com.winemall.firstcome.pool.Lot;
 import com.winemall.firstcome.pool.PoolRow;
-import com.winemall.firstcome.pool.QueuePosition;
-import com.winemall.firstcome.pool.SecondCount;
+import com.winemall.firstcome.pool.WaitlistPosition;
+import com.winemall.firstcome.pool.CountPerSecond;
 import com.winemall.firstcome.pool.UnsyncedEnd;
 import com.winemall.redis.Redis;
 import com.winemall.starter.IdGenerator;
@@ -106,7 +106,7 @@ public class PoolScripts {
 
     /// Runs a lottery's draw that is due, if no arrival has started it or the last script did not
     /// finish it.
-    public List<Entry> draw(UUID poolId, @Nullable Instant watermark) {
+    public List<StreamEntry> draw(UUID poolId, @Nullable Instant watermark) {
         return run(Script.ENTER, poolId, writer, CHUNK, microsOrEmpty(watermark)).entries(0);
     }
 
@@ -156,7 +156,7 @@ public class PoolScripts {
     ///
     /// @param refused the entries that PostgreSQL refused. Redis treats a refused admission as not
     ///   stored until it has ended there, too, so it is never confirmed to a repeated request.
-    public void stored(UUID poolId, List<Entry> entries, Set<Entry> refused) {
+    public void stored(UUID poolId, List<StreamEntry> entries, Set<StreamEntry> refused) {
         List<Object> arguments = new ArrayList<>();
         // An entry that was taken over can be in one commit twice.
         for (var entry : new LinkedHashSet<>(entries)) {
@@ -213,20 +213,20 @@ public class PoolScripts {
     }
 
     /// Admits people from the queue while there are free units.
-    public List<Entry> serveQueue(UUID poolId) {
+    public List<StreamEntry> serveWaitlist(UUID poolId) {
         return run(Script.SERVE, poolId, writer, CHUNK).entries();
     }
 
     /// The first people in the queue; empty if nothing has changed, or if another instance has just
     /// read them.
-    public List<QueuePosition> queueHead(UUID poolId) {
+    public List<WaitlistPosition> waitlistHead(UUID poolId) {
         var reply = run(Script.HEAD, poolId, POSITIONS_MAX, POSITIONS_INTERVAL.toMillis());
         if (reply.isEmpty()) {
             return List.of();
         }
         return reply.replies(0).stream()
                 .map(it ->
-                        new QueuePosition(
+                        new WaitlistPosition(
                                 poolId,
                                 (int) it.number(1),
                                 UUID.fromString(it.text(0)),
@@ -236,7 +236,7 @@ public class PoolScripts {
     }
 
     /// Takes over entries that another instance has not stored in time.
-    public List<Entry> takeOver(UUID poolId) {
+    public List<StreamEntry> takeOver(UUID poolId) {
         return run(Script.TAKEOVER, poolId, writer, takeoverDelay.toMillis(), CHUNK).entries();
     }
 
@@ -266,10 +266,10 @@ public class PoolScripts {
     }
 
     /// Returns the highest ticket and number that Redis has given; 0 if it does not have the pool.
-    public LastGiven given(UUID poolId) {
+    public PoolSequences given(UUID poolId) {
         var key = PoolKeys.of(poolId.toString(), "pool");
         var values = redis.call(it -> it.hmget(key, "tickets", "numbers"));
-        return new LastGiven(
+        return new PoolSequences(
                 Long.parseLong(values.get(0).getValueOrElse("0")),
                 Long.parseLong(values.get(1).getValueOrElse("0")));
     }
@@ -304,7 +304,7 @@ public class PoolScripts {
                 "epoch",
                 pool.epoch(),
                 "line",
-                pool.hasQueue() ? 1 : 0,
+                pool.hasWaitlist() ? 1 : 0,
                 "rate",
                 pool.rate(),
                 "tickets",
@@ -340,8 +340,8 @@ public class PoolScripts {
         return Counts.of(run(Script.COUNTS, poolId));
     }
 
-    public void deleteCounts(UUID poolId, List<SecondCount> counts) {
-        var names = counts.stream().map(SecondCount::name).toArray(String[]::new);
+    public void deleteCounts(UUID poolId, List<CountPerSecond> counts) {
+        var names = counts.stream().map(CountPerSecond::name).toArray(String[]::new);
         redis.call(it -> it.hdel(PoolKeys.of(poolId.toString(), "seconds"), names));
     }
 
@@ -438,11 +438,11 @@ public class PoolScripts {
 
     /// @param ofDraw the entries of a draw that was due
     /// @param replies one for each arrival
-    public record Entered(List<Entry> ofDraw, List<ScriptReply> replies) {
+    public record Entered(List<StreamEntry> ofDraw, List<ScriptReply> replies) {
 
         /// All entries that the script has made.
-        public List<Entry> entries() {
-            List<Entry> entries = new ArrayList<>(ofDraw);
+        public List<StreamEntry> entries() {
+            List<StreamEntry> entries = new ArrayList<>(ofDraw);
             for (var reply : replies) {
                 if (reply.hasEntry(1)) {
                     entries.add(reply.entry(1));
@@ -455,14 +455,14 @@ public class PoolScripts {
     /// The counters of the last seconds.
     ///
     /// @param now the current second of the clock of Redis
-    public record Counts(Instant now, List<SecondCount> counts) {
+    public record Counts(Instant now, List<CountPerSecond> counts) {
 
         private static Counts of(ScriptReply reply) {
             var pairs = (List<?>) reply.items().get(1);
-            List<SecondCount> counts = new ArrayList<>();
+            List<CountPerSecond> counts = new ArrayList<>();
             for (int i = 0; i < pairs.size(); i += 2) {
                 long count = Long.parseLong(pairs.get(i + 1).toString());
-                counts.add(SecondCount.of(pairs.get(i).toString(), count));
+                counts.add(CountPerSecond.of(pairs.get(i).toString(), count));
             }
             return new Counts(Instant.ofEpochSecond(reply.number(0)), counts);
         }

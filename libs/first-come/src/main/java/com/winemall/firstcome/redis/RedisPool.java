@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 /// @param sameRun whether there was no restart and no failover since the pool was built
 /// @param rebuilding how long the current rebuild has been running; zero if there is none
 /// @param counts number of counters of the last seconds
-/// @param queueMoved whether positions have changed since they were last read
+/// @param waitlistMoved whether positions have changed since they were last read
 /// @param closes when it closes by itself, in microseconds since 1970; empty if never
 /// @param isDrawDue whether people still wait in the lottery of an opening that has come
 public record RedisPool(
@@ -23,7 +23,7 @@ public record RedisPool(
         boolean sameRun,
         Duration rebuilding,
         long counts,
-        boolean queueMoved,
+        boolean waitlistMoved,
         String closes,
         boolean isDrawDue) {
 

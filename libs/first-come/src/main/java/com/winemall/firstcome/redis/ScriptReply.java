@@ -1,7 +1,7 @@
 package com.winemall.firstcome.redis;
 
 import com.winemall.firstcome.pool.Admission;
-import com.winemall.firstcome.pool.Entry;
+import com.winemall.firstcome.pool.StreamEntry;
 import com.winemall.firstcome.pool.Lot;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -38,11 +38,11 @@ public record ScriptReply(UUID poolId, List<?> items) {
         return i < items.size() && items.get(i) instanceof List;
     }
 
-    public Entry entry(int i) {
+    public StreamEntry entry(int i) {
         return entry((List<?>) items.get(i));
     }
 
-    public List<Entry> entries(int i) {
+    public List<StreamEntry> entries(int i) {
         return new ScriptReply(poolId, (List<?>) items.get(i)).entries();
     }
 
@@ -52,8 +52,8 @@ public record ScriptReply(UUID poolId, List<?> items) {
     }
 
     /// All items, as entries.
-    public List<Entry> entries() {
-        List<Entry> entries = new ArrayList<>();
+    public List<StreamEntry> entries() {
+        List<StreamEntry> entries = new ArrayList<>();
         for (var item : items) {
             // XAUTOCLAIM returns deleted entries without fields.
             if (item instanceof List<?> entry && entry.get(1) != null) {
@@ -106,7 +106,7 @@ public record ScriptReply(UUID poolId, List<?> items) {
         return Instant.EPOCH.plus(Long.parseLong(micros), ChronoUnit.MICROS);
     }
 
-    private Entry entry(List<?> entry) {
+    private StreamEntry entry(List<?> entry) {
         var id = entry.get(0).toString();
         var pairs = (List<?>) entry.get(1);
         Map<String, String> fields = new HashMap<>();
@@ -116,7 +116,7 @@ public record ScriptReply(UUID poolId, List<?> items) {
         int epoch = Integer.parseInt(field(fields, "epoch"));
         var kind = field(fields, "kind");
         if (kind.equals("CLOSED")) {
-            return new Entry.Closing(poolId, id, epoch);
+            return new StreamEntry.Closing(poolId, id, epoch);
         }
         if (kind.equals("LOT")) {
             var lot =
@@ -124,26 +124,26 @@ public record ScriptReply(UUID poolId, List<?> items) {
                             poolId,
                             Lot.State.valueOf(field(fields, "state")),
                             field(fields, "arrival"));
-            return new Entry.OfLot(id, epoch, Long.parseLong(field(fields, "version")), lot);
+            return new StreamEntry.OfLot(id, epoch, Long.parseLong(field(fields, "version")), lot);
         }
         var person = UUID.fromString(field(fields, "person"));
         if (!fields.containsKey("change2")) {
             return change(id, epoch, person, field(fields, "change1"));
         }
-        List<Entry.Changed> changes = new ArrayList<>();
+        List<StreamEntry.Changed> changes = new ArrayList<>();
         for (int i = 1; fields.containsKey("change" + i); i++) {
             changes.add(change(id + "/" + i, epoch, person, field(fields, "change" + i)));
         }
-        return new Entry.Together(poolId, id, epoch, changes);
+        return new StreamEntry.Together(poolId, id, epoch, changes);
     }
 
-    private Entry.Changed change(String id, int epoch, UUID person, String text) {
+    private StreamEntry.Changed change(String id, int epoch, UUID person, String text) {
         var parts = text.split("\\|", CHANGE_PARTS);
-        return new Entry.Changed(
+        return new StreamEntry.Changed(
                 poolId,
                 id,
                 epoch,
-                Entry.Change.valueOf(parts[0]),
+                StreamEntry.Change.valueOf(parts[0]),
                 unpack(parts[3], person),
                 Long.parseLong(parts[1]),
                 parts[2].equals("1"));

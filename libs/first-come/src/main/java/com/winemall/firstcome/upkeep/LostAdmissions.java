@@ -84,11 +84,11 @@ public class LostAdmissions {
             boolean isInAgain = lines.stream().anyMatch(this::isInAgain);
             var first = lines.getFirst();
             if (first.number() == null) {
-                boolean hasQueue =
+                boolean hasWaitlist =
                         pool.item(first.item())
                                 .filter(it -> it.state() != PoolState.SETTLED)
                                 .isPresent();
-                save(first, hasQueue && !isInAgain ? AdmissionState.WAITING : AdmissionState.LEFT);
+                save(first, hasWaitlist && !isInAgain ? AdmissionState.WAITING : AdmissionState.LEFT);
             } else if (owner.admitsAgainAfterLoss()
                     && !isInAgain
                     && fit(lines)

@@ -174,11 +174,11 @@ public class PoolAudits {
                     pool.poolId(), item.quantity(), rowDrift(item, sums), database, database);
         }
         // When an item closes, its queue ends in Redis first.
-        boolean isQueueUnchanged = inRedis.entries() == 0 && item.state() != PoolState.CLOSED;
+        boolean isWaitlistUnchanged = inRedis.entries() == 0 && item.state() != PoolState.CLOSED;
         long drift =
                 driftFromRow(item, sums.unsynced(), copy)
                         + rowDrift(item, sums)
-                        + (isQueueUnchanged ? Math.abs(copy.waiting() - sums.waiting()) : 0);
+                        + (isWaitlistUnchanged ? Math.abs(copy.waiting() - sums.waiting()) : 0);
         var redis = PoolAudit.Side.of(copy, inRedis.epoch());
         return new PoolAudit(pool.poolId(), item.quantity(), drift, redis, database);
     }

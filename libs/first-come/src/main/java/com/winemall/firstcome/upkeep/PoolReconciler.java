@@ -1,10 +1,10 @@
 package com.winemall.firstcome.upkeep;
 
 import com.winemall.firstcome.admission.EntryWriter;
-import com.winemall.firstcome.admission.Statistics;
-import com.winemall.firstcome.pool.Entry;
+import com.winemall.firstcome.admission.StatisticsRecorder;
+import com.winemall.firstcome.pool.StreamEntry;
 import com.winemall.firstcome.pool.ItemRow;
-import com.winemall.firstcome.pool.LastGiven;
+import com.winemall.firstcome.pool.PoolSequences;
 import com.winemall.firstcome.pool.PoolOwner;
 import com.winemall.firstcome.pool.PoolRow;
 import com.winemall.firstcome.pool.PoolState;
@@ -46,7 +46,7 @@ public class PoolReconciler {
     private final PoolScripts scripts;
     private final EntryWriter writer;
     private final LostAdmissions lostAdmissions;
-    private final Statistics statistics;
+    private final StatisticsRecorder statistics;
     private final PoolOwner owner;
     private final Clock clock;
     private final TransactionOperations transaction;
@@ -59,7 +59,7 @@ public class PoolReconciler {
             PoolScripts scripts,
             EntryWriter writer,
             LostAdmissions lostAdmissions,
-            Statistics statistics,
+            StatisticsRecorder statistics,
             PoolOwner owner,
             Clock clock,
             TransactionOperations transaction) {
@@ -99,14 +99,14 @@ public class PoolReconciler {
             if (inRedis.isDrawDue()) {
                 draw(pool.poolId());
             }
-            if (isQueueUnserved(inRedis)) {
-                writeAndServe(pool.poolId(), scripts.serveQueue(pool.poolId()));
+            if (isWaitlistUnserved(inRedis)) {
+                writeAndServe(pool.poolId(), scripts.serveWaitlist(pool.poolId()));
             }
         }
         if (unsynced) {
             syncEnds(pool);
         }
-        if (inRedis.queueMoved()) {
+        if (inRedis.waitlistMoved()) {
             publishPositions(pool.poolId());
         }
         if (unsynced || inRedis.counts() > 0) {
@@ -121,7 +121,7 @@ public class PoolReconciler {
 
     /// Draws a lottery to its end, also if its people do not ask for their results.
     private void draw(UUID poolId) {
-        List<Entry> entries;
+        List<StreamEntry> entries;
         do {
             entries = scripts.draw(poolId, watermarks.earliest());
             writer.write(entries);
@@ -129,7 +129,7 @@ public class PoolReconciler {
     }
 
     /// An instance serves a long queue in several steps, and may have crashed in between.
-    private static boolean isQueueUnserved(RedisPool inRedis) {
+    private static boolean isWaitlistUnserved(RedisPool inRedis) {
         return inRedis.state().equals("OPEN")
                 && inRedis.items().values().stream()
                         .anyMatch(it -> it.free() > 0 && it.waiting() > 0);
@@ -182,7 +182,7 @@ public class PoolReconciler {
         // A lost admission that has ended since cannot be recovered. Its ticket and its number must
         // not be given out again, so the rebuilt pool continues after those that Redis has given.
         boolean skipsGiven = lostAdmissions.recover(locked) || isForced;
-        var given = skipsGiven ? scripts.given(poolId) : new LastGiven(0, 0);
+        var given = skipsGiven ? scripts.given(poolId) : new PoolSequences(0, 0);
         // After a data loss, the database lacks lots that it has confirmed.
         lots.addMissing(scripts.undrawnLots(poolId));
         pools.setEpoch(poolId, locked.epoch() + 1);
@@ -242,7 +242,7 @@ public class PoolReconciler {
             update(pool.poolId());
         }
         List<UnsyncedEnd> synced = new ArrayList<>();
-        List<Entry> served = new ArrayList<>();
+        List<StreamEntry> served = new ArrayList<>();
         for (var end : ends) {
             var reply = scripts.end(end);
             if (reply.text(0).equals("DONE")) {
@@ -264,7 +264,7 @@ public class PoolReconciler {
 
     private void publishPositions(UUID poolId) {
         var at = clock.instant();
-        var head = scripts.queueHead(poolId);
+        var head = scripts.waitlistHead(poolId);
         if (!head.isEmpty()) {
             transaction.executeWithoutResult(_ -> owner.moved(head, at));
         }
@@ -329,11 +329,11 @@ public class PoolReconciler {
     }
 
     /// Stores entries, and goes on serving the queue if a script has stopped at its limit.
-    private void writeAndServe(UUID poolId, List<Entry> entries) {
+    private void writeAndServe(UUID poolId, List<StreamEntry> entries) {
         writer.write(entries);
         int served = entries.size();
         while (served >= PoolScripts.CHUNK) {
-            var more = scripts.serveQueue(poolId);
+            var more = scripts.serveWaitlist(poolId);
             writer.write(more);
             served = more.size();
         }

@@ -70,7 +70,7 @@ public class PoolRepair implements Repair {
         }
         long waiting = lost.size() - admitted;
         if (waiting > 0) {
-            steps.add(Step.of(TEXTS.inAllLanguages("queueRestored", waiting)));
+            steps.add(Step.of(TEXTS.inAllLanguages("waitlistRestored", waiting)));
         }
         steps.add(Step.of(TEXTS.inAllLanguages("countsCopied")));
         steps.add(Step.of(TEXTS.inAllLanguages("reopened")));

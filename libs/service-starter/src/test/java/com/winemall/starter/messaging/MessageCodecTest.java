@@ -44,7 +44,7 @@ class MessageCodecTest {
                         new OrderId(ID),
                         new CustomerId(ID),
                         List.of(new OrderLine(new ProductId(ID), 3)),
-                        WhenOutOfStock.RESERVE,
+                        WhenOutOfStock.BACKORDER,
                         new SaleId(ID),
                         Duration.ofMinutes(6),
                         Duration.ofMinutes(7),

@@ -230,7 +230,7 @@ class JdbcSagaQueries implements SagaQueries {
     private StatementSpec statement(String sql, Instant now) {
         return jdbc.sql(sql)
                 .param("margin", times.margin().toMillis())
-                .param("silence", times.queuedSilenceMax().toMillis())
+                .param("silence", times.backorderSilenceMax().toMillis())
                 .param("dueBefore", utc(now.plus(times.publishedAfterDeadlineMax())))
                 .param("now", utc(now));
     }

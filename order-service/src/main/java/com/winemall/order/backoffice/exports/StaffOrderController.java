@@ -9,7 +9,7 @@ import com.winemall.order.orders.core.OrderStatus;
 import com.winemall.order.orders.web.OrderView;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.spreadsheets.CsvWriter;
-import com.winemall.spreadsheets.Days;
+import com.winemall.spreadsheets.DateRange;
 import com.winemall.spreadsheets.XlsxWriter;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.KnownParameters;
@@ -136,7 +136,7 @@ class StaffOrderController {
         return new Search(
                 filter.status(),
                 filter.q(),
-                Days.of(filter.from(), filter.until(), settings.get().zone()),
+                DateRange.of(filter.from(), filter.until(), settings.get().zone()),
                 filter.refunded());
     }
 

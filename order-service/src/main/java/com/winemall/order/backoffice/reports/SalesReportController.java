@@ -4,7 +4,7 @@ import com.winemall.contracts.SaleId;
 import com.winemall.order.backoffice.statement.MoneyMovements;
 import com.winemall.order.backoffice.workbooks.Workbooks;
 import com.winemall.settings.CurrentSettings;
-import com.winemall.spreadsheets.Days;
+import com.winemall.spreadsheets.DateRange;
 import com.winemall.spreadsheets.XlsxWriter;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.KnownParameters;
@@ -106,14 +106,14 @@ class SalesReportController {
                     from,
                     until,
                     sale,
-                    movements.ledger(Days.ofAtMostAYear(from, until, settings.get().zone()), id));
+                    movements.ledger(DateRange.ofAtMostAYear(from, until, settings.get().zone()), id));
         }
         if (sale == null || from != null || until != null) {
             throw ProblemException.invalid(
                     from == null ? "from" : "until",
                     "must be given; only with eventId may both days be left out");
         }
-        return new SalesReports.Scope(null, null, sale, movements.ledger(new Days(null, null), id));
+        return new SalesReports.Scope(null, null, sale, movements.ledger(new DateRange(null, null), id));
     }
 
     /// @param from the first day, in the shop's zone

@@ -14,7 +14,7 @@ import com.winemall.order.orders.core.billing.Bill;
 import com.winemall.order.orders.core.billing.LineItem;
 import com.winemall.order.orders.core.offlinepayments.MoneyEntry;
 import com.winemall.order.orders.core.payments.PaymentMode;
-import com.winemall.spreadsheets.Days;
+import com.winemall.spreadsheets.DateRange;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -131,7 +131,7 @@ public class MoneyMovements {
 
     /// @param days may be without limits only for a sale
     /// @param sale only the orders of this release or allocation; null for all orders
-    public Ledger ledger(Days days, @Nullable SaleId sale) {
+    public Ledger ledger(DateRange days, @Nullable SaleId sale) {
         var condition = sale == null ? IN_DAYS : IN_DAYS + " and sale_id = :sale";
         // An order that a coupon has made free moves no money, but its bottles are sold.
         var keys =
@@ -173,7 +173,7 @@ public class MoneyMovements {
                 new OrderId(row.getObject("id", UUID.class)),
                 new CustomerId(row.getObject("customer_id", UUID.class)),
                 sale == null ? null : new SaleId(sale),
-                OrderStatus.valueOf(row.getString("status")).isEnded(),
+                OrderStatus.of(row.getString("status")).isEnded(),
                 new Bill(
                         listOf(row.getString("lines"), LineItem[].class),
                         row.getLong("subtotal"),
@@ -196,7 +196,7 @@ public class MoneyMovements {
     }
 
     /// Returns what staff have recorded for offline payments on these days, the oldest first.
-    List<RecordedMoney> recordedByStaff(Days days) {
+    List<RecordedMoney> recordedByStaff(DateRange days) {
         return select(RECORDED, days).query((row, _) -> recorded(row)).list();
     }
 
@@ -212,7 +212,7 @@ public class MoneyMovements {
                 row.getString("note"));
     }
 
-    public Sales sales(Days days) {
+    public Sales sales(DateRange days) {
         return select(
                         """
                         select count(*) filter (where kind = 'PAYMENT')
@@ -228,7 +228,7 @@ public class MoneyMovements {
                 .single();
     }
 
-    private JdbcClient.StatementSpec select(String sql, Days days) {
+    private JdbcClient.StatementSpec select(String sql, DateRange days) {
         return jdbc.sql(sql)
                 .param("start", utc(Objects.requireNonNullElse(days.start(), Instant.EPOCH)))
                 .param("end", utc(Objects.requireNonNullElse(days.end(), FAR_FUTURE)))

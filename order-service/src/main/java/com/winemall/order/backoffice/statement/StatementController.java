@@ -2,7 +2,7 @@ package com.winemall.order.backoffice.statement;
 
 import com.winemall.order.backoffice.workbooks.Workbooks;
 import com.winemall.settings.CurrentSettings;
-import com.winemall.spreadsheets.Days;
+import com.winemall.spreadsheets.DateRange;
 import com.winemall.spreadsheets.XlsxWriter;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.KnownParameters;
@@ -48,7 +48,7 @@ class StatementController {
             @RequestParam @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) LocalDate from,
             @RequestParam @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) LocalDate until) {
         KnownParameters.require(request, "from", "until");
-        var days = Days.ofAtMostAYear(from, until, settings.get().zone());
+        var days = DateRange.ofAtMostAYear(from, until, settings.get().zone());
         var ledger = movements.ledger(days, null);
         var recorded = movements.recordedByStaff(days);
         return workbooks.download(

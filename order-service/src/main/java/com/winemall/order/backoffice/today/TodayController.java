@@ -3,7 +3,7 @@ package com.winemall.order.backoffice.today;
 import com.winemall.order.backoffice.statement.MoneyMovements;
 import com.winemall.order.backoffice.statement.MoneyMovements.Sales;
 import com.winemall.settings.CurrentSettings;
-import com.winemall.spreadsheets.Days;
+import com.winemall.spreadsheets.DateRange;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.RolesAllowed;
 import java.time.Clock;
@@ -44,7 +44,7 @@ class TodayController {
     }
 
     private Sales salesOn(LocalDate day) {
-        return money.sales(Days.of(day, day, settings.get().zone()));
+        return money.sales(DateRange.of(day, day, settings.get().zone()));
     }
 
     private PaidOrders inShop() {

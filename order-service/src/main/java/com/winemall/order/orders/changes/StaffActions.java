@@ -87,7 +87,7 @@ class StaffActions implements OrderBatchListener {
                                 instant(row, "at"),
                                 row.getString("staff_name"),
                                 Subject.valueOf(row.getString("subject")),
-                                OrderStatus.valueOf(row.getString("status"))))
+                                OrderStatus.of(row.getString("status"))))
                 .list();
     }
 }

@@ -108,7 +108,7 @@ public record LockedOrder(Order order, OrderBatch batch) {
             batch.reported.add(order.id());
         }
         switch (outcome) {
-            case OrderAwaitingStock awaiting when isAwaited -> queued(awaiting);
+            case OrderAwaitingStock awaiting when isAwaited -> backordered(awaiting);
             case OrderCompleted completed when isAwaited -> completed(completed);
             // The saga answers the next payment of a reopened order with the same outcome.
             case OrderStockCommitted committed when order.isReopened() -> {
@@ -128,11 +128,11 @@ public record LockedOrder(Order order, OrderBatch batch) {
         }
     }
 
-    private void queued(OrderAwaitingStock awaiting) {
+    private void backordered(OrderAwaitingStock awaiting) {
         order.outcomeApplied(awaiting.version());
         if (order.cancellation() == null) {
-            var askAgainAt = batch.now.plus(batch.settings.times().queueTimeout());
-            order.queue(awaiting.position(), askAgainAt);
+            var askAgainAt = batch.now.plus(batch.settings.times().backorderTimeout());
+            order.backorder(awaiting.position(), askAgainAt);
         }
     }
 
@@ -169,7 +169,7 @@ public record LockedOrder(Order order, OrderBatch batch) {
                 order.setDueAt(null);
                 payment().capture();
             }
-            case PENDING, RESERVED, NOTPAYED ->
+            case PENDING, BACKORDERED, NOTPAYED ->
                     throw new IllegalStateException(
                             committed + " for an order in " + order.status());
             case PREPARING,
@@ -236,7 +236,7 @@ public record LockedOrder(Order order, OrderBatch batch) {
                     end(new Order.Cancellation(CancelReason.OVERDUE, null));
                 }
             }
-            case PENDING, RESERVED -> repeatPlacement();
+            case PENDING, BACKORDERED -> repeatPlacement();
             case PAYING -> repeat(OrderEvents.authorized(order));
             case TIMEOUT, CANCELLED -> repeat(OrderEvents.ended(order, null));
             case PREPARING, SHIPPING, DELIVERED, COLLECTED, STOCK_OUT ->
@@ -250,8 +250,8 @@ public record LockedOrder(Order order, OrderBatch batch) {
         var cancellation = order.cancellation();
         if (cancellation != null) {
             repeat(OrderEvents.cancelRequested(order, cancellation));
-        } else if (order.status() == OrderStatus.RESERVED) {
-            order.setDueAt(batch.now.plus(batch.settings.times().queueTimeout()));
+        } else if (order.status() == OrderStatus.BACKORDERED) {
+            order.setDueAt(batch.now.plus(batch.settings.times().backorderTimeout()));
         }
     }
 
@@ -286,7 +286,7 @@ public record LockedOrder(Order order, OrderBatch batch) {
     /// Takes wines that the merchant has called off out of the order, and cancels it if nothing
     /// that can be paid for is left. An order with other wines stays as it is while it is
     /// undecided, being paid, or paid and in doubt, so the caller tries again.
-    public void callOff(List<ProductId> wines, Order.Cancellation why) {
+    public void cancelWines(List<ProductId> wines, Order.Cancellation why) {
         var held = order.linesLeft();
         var lines =
                 held.stream()

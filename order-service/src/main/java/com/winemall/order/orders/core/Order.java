@@ -214,9 +214,9 @@ public final class Order {
                         .toList();
     }
 
-    void queue(int place, Instant askAgainAt) {
+    void backorder(int place, Instant askAgainAt) {
         revision.edit().position = place;
-        move(OrderStatus.RESERVED, askAgainAt);
+        move(OrderStatus.BACKORDERED, askAgainAt);
     }
 
     /// Sets the prices once the stock is reserved. If the order was queued, it leaves the queue.

@@ -1,13 +1,14 @@
 package com.winemall.order.orders.core;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import com.winemall.contracts.CancelReason;
 
 /// The status that customers see.
 public enum OrderStatus {
     /// The saga is deciding.
     PENDING,
-    /// The order is queued for stock.
-    RESERVED,
+    /// The order waits for stock, and nothing is reserved for it yet.
+    BACKORDERED,
     /// The order can be paid until its deadline.
     NOTPAYED,
     PAYING,
@@ -20,6 +21,22 @@ public enum OrderStatus {
     STOCK_OUT,
     TIMEOUT,
     CANCELLED;
+
+    private static final String BACKORDERED_ON_THE_WIRE = "RESERVED";
+
+    /// Reads what [#toString] writes.
+    ///
+    /// @throws IllegalArgumentException for any other text
+    public static OrderStatus of(String text) {
+        return text.equals(BACKORDERED_ON_THE_WIRE) ? BACKORDERED : valueOf(text);
+    }
+
+    /// Returns the name that the HTTP API, the tables and files have. Use it instead of `name()`.
+    @JsonValue
+    @Override
+    public String toString() {
+        return this == BACKORDERED ? BACKORDERED_ON_THE_WIRE : name();
+    }
 
     static OrderStatus endedBy(CancelReason reason) {
         return switch (reason) {
@@ -40,7 +57,7 @@ public enum OrderStatus {
 
     /// Whether the saga is still deciding.
     public boolean isUndecided() {
-        return this == PENDING || this == RESERVED;
+        return this == PENDING || this == BACKORDERED;
     }
 
     /// Whether the order is decided, not being paid, and not sent or collected.

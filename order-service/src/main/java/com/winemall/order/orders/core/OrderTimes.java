@@ -7,8 +7,8 @@ import java.time.Duration;
 /// @param waitMax how long an order is queued at most
 /// @param outcomeTimeout how long an order waits for the saga's answer before its event is sent
 ///   again
-/// @param queueTimeout how long a queued order waits before its event is sent again
-public record OrderTimes(Duration waitMax, Duration outcomeTimeout, Duration queueTimeout) {
+/// @param backorderTimeout how long a queued order waits before its event is sent again
+public record OrderTimes(Duration waitMax, Duration outcomeTimeout, Duration backorderTimeout) {
 
     public static final OrderTimes STANDARD =
             new OrderTimes(Duration.ofDays(7), Duration.ofSeconds(30), Duration.ofMinutes(10));

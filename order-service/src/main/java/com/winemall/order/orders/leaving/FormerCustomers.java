@@ -7,7 +7,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.user.Contact;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
-import com.winemall.firstcome.admission.Departures;
+import com.winemall.firstcome.admission.AccountDeletions;
 import com.winemall.order.orders.OrderBatches;
 import com.winemall.order.orders.RaisedLimits;
 import com.winemall.order.orders.core.LockedOrder;
@@ -67,7 +67,7 @@ class FormerCustomers {
 
     private final JdbcClient jdbc;
     private final OrderBatches batches;
-    private final Departures departures;
+    private final AccountDeletions departures;
     private final FormerContacts contacts;
     private final RaisedLimits limits;
     private final PersonalDataEraser eraser;
@@ -77,7 +77,7 @@ class FormerCustomers {
     FormerCustomers(
             JdbcClient jdbc,
             OrderBatches batches,
-            Departures departures,
+            AccountDeletions departures,
             FormerContacts contacts,
             RaisedLimits limits,
             PersonalDataEraser eraser,

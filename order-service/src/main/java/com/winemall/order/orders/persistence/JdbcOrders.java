@@ -4,6 +4,7 @@ import static com.winemall.order.orders.persistence.OrderRows.SELECT;
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
+import com.winemall.order.orders.WireNames;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.Orders;
@@ -44,7 +45,7 @@ class JdbcOrders implements Orders {
             """;
 
     private static final RowMapper<CurrentStatus> CURRENT_STATUS =
-            new SimplePropertyRowMapper<>(CurrentStatus.class);
+            new SimplePropertyRowMapper<>(CurrentStatus.class, WireNames.CONVERSIONS);
 
     private final JdbcClient jdbc;
 
@@ -322,7 +323,7 @@ class JdbcOrders implements Orders {
                                 limit :size
                                 """)
                 .param("customer", customer.value())
-                .param("status", status == null ? null : status.name())
+                .param("status", Objects.toString(status, null))
                 .param("after", after == null ? null : after.value())
                 .param("offset", offset)
                 .param("size", size)
@@ -340,7 +341,7 @@ class JdbcOrders implements Orders {
                           and (:status::text is null or status = :status::text)
                         """)
                 .param("customer", customer.value())
-                .param("status", status == null ? null : status.name())
+                .param("status", Objects.toString(status, null))
                 .query(Long.class)
                 .single();
     }

@@ -100,7 +100,7 @@ class JdbcUnpaidOrders implements UnpaidOrders {
     }
 
     @Override
-    public Map<Reserver, Integer> reservedBy(Set<CustomerId> customers) {
+    public Map<CustomerAndProduct, Integer> backorderedBy(Set<CustomerId> customers) {
         if (customers.isEmpty()) {
             return Map.of();
         }
@@ -120,7 +120,7 @@ class JdbcUnpaidOrders implements UnpaidOrders {
                 .param("customers", texts(customers, CustomerId::value))
                 .query((row, _) ->
                         Map.entry(
-                                new Reserver(
+                                new CustomerAndProduct(
                                         new CustomerId(row.getObject("customer_id", UUID.class)),
                                         new ProductId(UUID.fromString(row.getString("product")))),
                                 row.getInt("units")))

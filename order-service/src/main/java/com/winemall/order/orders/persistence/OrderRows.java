@@ -208,7 +208,7 @@ final class OrderRows {
                 new OrderState(
                         checkout,
                         bill,
-                        OrderStatus.valueOf(row.getString("status")),
+                        OrderStatus.of(row.getString("status")),
                         row.getLong("version"),
                         instant(row, "updated_at"));
         state.reason = convert(row.getString("reason"), CancelReason::valueOf);
@@ -263,8 +263,8 @@ final class OrderRows {
                 new OrderId(row.getObject("id", UUID.class)),
                 new CustomerId(row.getObject("customer_id", UUID.class)),
                 new Placement.Terms(
-                        OrderOrigin.valueOf(row.getString("origin")),
-                        WhenOutOfStock.valueOf(row.getString("when_out_of_stock")),
+                        OrderOrigin.of(row.getString("origin")),
+                        WhenOutOfStock.of(row.getString("when_out_of_stock")),
                         convert(row.getObject("sale_id", UUID.class), SaleId::new),
                         convert(
                                 row.getObject("reservation_seconds", Long.class),

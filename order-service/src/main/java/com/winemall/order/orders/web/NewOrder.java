@@ -41,7 +41,7 @@ record NewOrder(
     }
 
     void requireOneLineToReserve() {
-        if (whenOutOfStock == WhenOutOfStock.RESERVE && lines.size() != 1) {
+        if (whenOutOfStock == WhenOutOfStock.BACKORDER && lines.size() != 1) {
             throw ProblemException.invalid(
                     "lines", "must be exactly one with whenOutOfStock RESERVE");
         }

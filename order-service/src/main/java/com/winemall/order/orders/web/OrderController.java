@@ -114,7 +114,7 @@ class OrderController {
             @Valid @RequestBody NewOrder body) {
         opening.requireOpenFor(caller);
         body.requireOneLineToReserve();
-        if (body.whenOutOfStock() == WhenOutOfStock.RESERVE) {
+        if (body.whenOutOfStock() == WhenOutOfStock.BACKORDER) {
             caller.requireConfirmedEmail();
         }
         var order = newOrders.of(body, caller.id(), null);

@@ -88,12 +88,12 @@ public interface OrderProblem {
 
     static ProblemException of(PlaceOrder.Outcome.Refusal refusal) {
         return switch (refusal) {
-            case PlaceOrder.Outcome.TooManyReserved(int reserved, int max) ->
+            case PlaceOrder.Outcome.TooManyBackordered(int backordered, int max) ->
                     new ProblemException(
                             RESERVATION_LIMIT_REACHED,
                             "A customer can reserve %d bottles or cases of a wine, and you have reserved %d"
-                                    .formatted(max, reserved),
-                            Map.of("max", max, "reserved", reserved));
+                                    .formatted(max, backordered),
+                            Map.of("max", max, "reserved", backordered));
             case PlaceOrder.Outcome.Closed(var holiday) -> holiday.refusal();
             case PlaceOrder.Outcome.InProgress _ -> Idempotency.inProgress();
             case PlaceOrder.Outcome.TooManyUnpaid(var bottles, var limit) ->

@@ -288,7 +288,7 @@ class PaymentController {
                             OrderProblem.PAYMENT_WINDOW_CLOSED,
                             "The payment did not go through in time",
                             order);
-            case PENDING, RESERVED, STOCK_OUT, CANCELLED ->
+            case PENDING, BACKORDERED, STOCK_OUT, CANCELLED ->
                     throw OrderProblem.of(new Outcome.NotPayable(order));
         };
     }

@@ -3,10 +3,10 @@ package com.winemall.order.sales.allocation;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
-import com.winemall.order.sales.core.Draw;
-import com.winemall.order.sales.core.Holdings;
+import com.winemall.order.sales.core.AllocationOrder;
+import com.winemall.order.sales.core.AllocationBalances;
 import com.winemall.order.sales.core.Leftover;
-import com.winemall.order.sales.core.LogEntry.Action;
+import com.winemall.order.sales.core.AllocationLogEntry.Action;
 import com.winemall.order.sales.core.Offer;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.core.Share;
@@ -43,7 +43,7 @@ record AllocationView(
         @Nullable List<AllocationItem> items) {
 
     /// @param holdings reads an item's list, or returns null to leave out the totals
-    static AllocationView of(Offer offer, Function<SaleId, @Nullable Holdings> holdings) {
+    static AllocationView of(Offer offer, Function<SaleId, @Nullable AllocationBalances> holdings) {
         var items =
                 offer.items().stream()
                         .map(it -> AllocationItem.of(it, holdings.apply(it.id())))
@@ -86,7 +86,7 @@ record AllocationView(
             @Nullable String calledOff,
             @Nullable AllocationTotals totals) {
 
-        static AllocationItem of(Sale item, @Nullable Holdings holdings) {
+        static AllocationItem of(Sale item, @Nullable AllocationBalances holdings) {
             return new AllocationItem(
                     item.plan().productId(),
                     item.plan().quantity(),
@@ -114,16 +114,16 @@ record AllocationView(
             int paid,
             int free) {
 
-        static AllocationTotals of(Sale allocation, Holdings holdings) {
+        static AllocationTotals of(Sale allocation, AllocationBalances holdings) {
             var shares = holdings.shares();
             return new AllocationTotals(
                     shares.size(),
                     holdings.listed(),
                     holdings.units(it -> it.isLive() && it.action() == Action.TAKEN),
-                    shares.stream().mapToInt(Share::wished).sum(),
+                    shares.stream().mapToInt(Share::requested).sum(),
                     holdings.units(it -> it.isLive() && it.action() == Action.GRANTED),
                     holdings.units(it -> it.isLive() && it.action() == Action.GIVEN),
-                    holdings.units(it -> it.state() == Draw.State.PAID),
+                    holdings.units(it -> it.state() == AllocationOrder.State.PAID),
                     holdings.free(allocation));
         }
     }

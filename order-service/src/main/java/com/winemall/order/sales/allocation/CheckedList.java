@@ -1,7 +1,7 @@
 package com.winemall.order.sales.allocation;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.order.sales.core.NewList;
+import com.winemall.order.sales.core.NewAllocationList;
 import com.winemall.order.sales.core.SalePlan;
 import com.winemall.order.shop.Members.Member;
 import com.winemall.starter.web.CommonProblem;
@@ -84,7 +84,7 @@ record CheckedList(List<CheckedRow> rows) {
     }
 
     /// @throws ProblemException with all rows that are wrong
-    NewList toList() {
+    NewAllocationList toList() {
         List<InvalidRow> errors = new ArrayList<>();
         SequencedMap<CustomerId, List<Integer>> quantities = new LinkedHashMap<>();
         for (var row : rows) {
@@ -100,7 +100,7 @@ record CheckedList(List<CheckedRow> rows) {
         if (!errors.isEmpty()) {
             throw invalid(errors);
         }
-        return new NewList(quantities);
+        return new NewAllocationList(quantities);
     }
 
     /// @param index in [#rows]

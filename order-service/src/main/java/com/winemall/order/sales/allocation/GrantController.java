@@ -3,7 +3,7 @@ package com.winemall.order.sales.allocation;
 import com.winemall.contracts.CustomerId;
 import com.winemall.order.sales.SaleChanges;
 import com.winemall.order.sales.allocation.ShareView.ShareOrder;
-import com.winemall.order.sales.core.Draw;
+import com.winemall.order.sales.core.AllocationOrder;
 import com.winemall.order.sales.core.SalePlan;
 import com.winemall.order.sales.web.KnownSales;
 import com.winemall.order.sales.web.SaleProblem;
@@ -135,7 +135,7 @@ class GrantController {
                 });
     }
 
-    private Draw place(
+    private AllocationOrder place(
             UUID id, @Nullable UUID productId, CustomerId customer, int units, Caller staff) {
         return changes.change(
                         KnownSales.itemOf(known.allocation(id), productId).id(),

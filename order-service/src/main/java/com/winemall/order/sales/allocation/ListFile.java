@@ -4,7 +4,7 @@ import com.winemall.order.sales.core.Offer;
 import com.winemall.spreadsheets.ImportField;
 import com.winemall.spreadsheets.ImportLayout;
 import com.winemall.spreadsheets.MappedFile;
-import com.winemall.spreadsheets.Sheets;
+import com.winemall.spreadsheets.SpreadsheetReader;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -79,7 +79,7 @@ final class ListFile {
     }
 
     /// @param chooseColumns finds the columns of the [#layout] in the rows of a table
-    List<Row> rows(List<Sheets.Row> file, Function<List<Sheets.Row>, MappedFile> chooseColumns) {
+    List<Row> rows(List<SpreadsheetReader.Row> file, Function<List<SpreadsheetReader.Row>, MappedFile> chooseColumns) {
         var pasted = file.stream().filter(it -> !isTyped(it)).toList();
         var table = chooseColumns.apply(pasted);
         boolean isInOrder =
@@ -101,7 +101,7 @@ final class ListFile {
     }
 
     /// Without titles, the columns of the wines follow the address, in the order of the offer.
-    private Row inOrder(Sheets.Row row) {
+    private Row inOrder(SpreadsheetReader.Row row) {
         var address = row.cells().stream().filter(ListFile::isAddress).findFirst().orElse("");
         int first = row.cells().indexOf(address) + 1;
         int end = first + wines.size();
@@ -112,13 +112,13 @@ final class ListFile {
 
     /// Staff cannot type a tab into the form, so a row that they add below pasted ones has the
     /// address and the quantity in one cell.
-    private static boolean isTyped(Sheets.Row row) {
+    private static boolean isTyped(SpreadsheetReader.Row row) {
         return row.cells().size() == 1
                 && isAddress(row.cell(0))
                 && TYPED_SEPARATOR.matcher(row.cell(0)).find();
     }
 
-    private Row typed(Sheets.Row row) {
+    private Row typed(SpreadsheetReader.Row row) {
         var words = List.of(TYPED_SEPARATOR.split(row.cell(0)));
         var numbers = words.stream().filter(COUNT.asMatchPredicate()).toList();
         return new Row(

@@ -1,9 +1,9 @@
 package com.winemall.order.sales.allocation;
 
 import com.winemall.order.sales.SaleChanges;
-import com.winemall.order.sales.core.NewList;
+import com.winemall.order.sales.core.NewAllocationList;
 import com.winemall.order.sales.core.Offer;
-import com.winemall.order.sales.core.Refusal;
+import com.winemall.order.sales.core.SaleRefusal;
 import com.winemall.order.sales.web.KnownSales;
 import com.winemall.order.sales.web.SaleProblem;
 import com.winemall.order.sales.web.SaleViews;
@@ -11,7 +11,7 @@ import com.winemall.order.shop.Members;
 import com.winemall.spreadsheets.ColumnChoice;
 import com.winemall.spreadsheets.ColumnChoices;
 import com.winemall.spreadsheets.FilePreview;
-import com.winemall.spreadsheets.Sheets;
+import com.winemall.spreadsheets.SpreadsheetReader;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
@@ -144,7 +144,7 @@ class NewListController {
             consumes = {CSV, FILE})
     FilePreview columns(@PathVariable UUID id, ColumnChoice choice, @RequestBody byte[] file) {
         return choices.preview(
-                ListFile.of(known.allocation(id)).layout(), Sheets.read(file), choice);
+                ListFile.of(known.allocation(id)).layout(), SpreadsheetReader.read(file), choice);
     }
 
     /// Shows how a file would be read, and which member each row names. It changes nothing of the
@@ -173,7 +173,7 @@ class NewListController {
     private List<ListFile.Row> read(Offer offer, byte[] file, ColumnChoice choice) {
         var list = ListFile.of(offer);
         return list.rows(
-                Sheets.read(file),
+                SpreadsheetReader.read(file),
                 table -> {
                     var mapped = choices.read(list.layout(), table, choice);
                     choices.remember(mapped);
@@ -207,8 +207,8 @@ class NewListController {
                 .orElseThrow(() -> SaleProblem.notFound(offer.id().value()));
     }
 
-    private ProblemException problem(Offer offer, CheckedList list, NewList.RefusedColumn column) {
-        return column.why() instanceof Refusal.LessThanTaken(int row, int taken)
+    private ProblemException problem(Offer offer, CheckedList list, NewAllocationList.RefusedColumn column) {
+        return column.why() instanceof SaleRefusal.LessThanTaken(int row, int taken)
                 ? list.lessThanTaken(row, column.index(), taken)
                 : views.problem(offer.items().get(column.index()), column.why());
     }

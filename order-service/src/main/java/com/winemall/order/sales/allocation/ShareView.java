@@ -2,9 +2,9 @@ package com.winemall.order.sales.allocation;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
-import com.winemall.order.sales.core.Draw;
-import com.winemall.order.sales.core.Holdings;
-import com.winemall.order.sales.core.LogEntry.Action;
+import com.winemall.order.sales.core.AllocationOrder;
+import com.winemall.order.sales.core.AllocationBalances;
+import com.winemall.order.sales.core.AllocationLogEntry.Action;
 import java.util.List;
 
 /// What a customer has of an allocation, without orders that have ended.
@@ -22,7 +22,7 @@ record ShareView(
         int given,
         List<ShareOrder> orders) {
 
-    static ShareView of(CustomerId customer, Holdings holdings) {
+    static ShareView of(CustomerId customer, AllocationBalances holdings) {
         var share = holdings.shareOf(customer);
         if (share == null) {
             return new ShareView(0, 0, false, 0, 0, 0, List.of());
@@ -32,7 +32,7 @@ record ShareView(
                 share.removed() ? taken : share.quantity(),
                 taken,
                 share.declined(),
-                share.wished(),
+                share.requested(),
                 holdings.ordered(customer, Action.GRANTED),
                 holdings.ordered(customer, Action.GIVEN),
                 holdings.drawsOf(customer).stream()
@@ -47,8 +47,8 @@ record ShareView(
 
     record ShareOrder(OrderId orderId, int quantity, boolean paid) {
 
-        static ShareOrder of(Draw draw) {
-            return new ShareOrder(draw.orderId(), draw.quantity(), draw.state() == Draw.State.PAID);
+        static ShareOrder of(AllocationOrder draw) {
+            return new ShareOrder(draw.orderId(), draw.quantity(), draw.state() == AllocationOrder.State.PAID);
         }
     }
 }

@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /// The part of a sale that depends on how it admits its customers: through a pool, by a list or by
 /// a draw. [LockedSale] calls these methods at the steps of the sale's life.
-sealed interface AdmissionRules permits PoolRules, ListRules, BallotRules {
+sealed interface AdmissionRules permits ReleaseRules, AllocationRules, BallotRules {
 
     default void planned() {}
 
@@ -20,7 +20,7 @@ sealed interface AdmissionRules permits PoolRules, ListRules, BallotRules {
 
     /// Stops promising these units, unless customers have them or were offered them. The plan still
     /// has the old quantity.
-    Optional<Refusal> shrink(int fewerUnits);
+    Optional<SaleRefusal> shrink(int fewerUnits);
 
     /// Stops promising units that were sold at the counter. The plan still has the old quantity.
     ///
@@ -41,17 +41,17 @@ sealed interface AdmissionRules permits PoolRules, ListRules, BallotRules {
     }
 
     /// Checks a new plan against what the customers have been told.
-    Optional<Refusal> whyNotChangedTo(SalePlan next);
+    Optional<SaleRefusal> whyNotChangedTo(SalePlan next);
 
     /// Takes over a checked plan after the units were requested. The quantity stays as it is until
     /// product-service has answered.
-    Optional<Refusal> adjustTo(SalePlan next);
+    Optional<SaleRefusal> adjustTo(SalePlan next);
 
     /// An operator opens the sale before its start.
-    Optional<Refusal> openNow();
+    Optional<SaleRefusal> openNow();
 
     /// Returns why an operator cannot close the sale without calling it off.
-    default Optional<Refusal> whyNotClosed() {
+    default Optional<SaleRefusal> whyNotClosed() {
         return Optional.empty();
     }
 
@@ -77,5 +77,5 @@ sealed interface AdmissionRules permits PoolRules, ListRules, BallotRules {
     default void returned(int units) {}
 
     /// Takes back what customers were offered, because the sale is deleted.
-    Optional<Refusal> withdraw(String staff);
+    Optional<SaleRefusal> withdraw(String staff);
 }

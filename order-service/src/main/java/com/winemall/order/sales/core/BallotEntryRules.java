@@ -11,21 +11,21 @@ import java.util.function.ToIntFunction;
 public record BallotEntryRules(Offer offer, Ballot progress, Instant now) {
 
     /// Returns why no entry can be made, changed or withdrawn.
-    public Optional<Refusal> whyClosed() {
+    public Optional<SaleRefusal> whyClosed() {
         var until = BallotTerms.of(offer).entriesUntil();
         return progress.step() == Ballot.Step.ENTERING && now.isBefore(until)
                 ? Optional.empty()
-                : Optional.of(new Refusal.Ended(until));
+                : Optional.of(new SaleRefusal.Ended(until));
     }
 
     /// @param units for each item
     /// @param packSizes the bottles in one unit of each wine
-    public Optional<Refusal> whyNot(List<Integer> units, ToIntFunction<ProductId> packSizes) {
+    public Optional<SaleRefusal> whyNot(List<Integer> units, ToIntFunction<ProductId> packSizes) {
         return whyClosed().or(() -> whyNotOffered(units, packSizes));
     }
 
     /// The minimum yields to what one customer can win of the wines that are open.
-    private Optional<Refusal> whyNotOffered(
+    private Optional<SaleRefusal> whyNotOffered(
             List<Integer> units, ToIntFunction<ProductId> packSizes) {
         int bottles = 0;
         int possible = 0;
@@ -35,7 +35,7 @@ public record BallotEntryRules(Offer offer, Ballot progress, Instant now) {
             int asked = units.get(i);
             if (asked > plan.perCustomer()) {
                 return Optional.of(
-                        new Refusal.MoreThanTheShare(plan.productId(), plan.perCustomer()));
+                        new SaleRefusal.MoreThanTheShare(plan.productId(), plan.perCustomer()));
             }
             if (item.isOpen(now)) {
                 int size = packSizes.applyAsInt(plan.productId());
@@ -44,29 +44,29 @@ public record BallotEntryRules(Offer offer, Ballot progress, Instant now) {
             } else if (asked > 0) {
                 return Optional.of(
                         item.status().isOver()
-                                ? new Refusal.Ended(now)
-                                : new Refusal.NotOpen(item.opensAt()));
+                                ? new SaleRefusal.Ended(now)
+                                : new SaleRefusal.NotOpen(item.opensAt()));
             }
         }
         int minimum = Math.min(offer.first().plan().minimumBottles(), possible);
         return bottles < minimum
-                ? Optional.of(new Refusal.FewerThanTheMinimum(minimum))
+                ? Optional.of(new SaleRefusal.FewerThanTheMinimum(minimum))
                 : Optional.empty();
     }
 
-    public Optional<Refusal> whyNoExclusions() {
+    public Optional<SaleRefusal> whyNoExclusions() {
         return whyNoReadmissions()
                 .or(() ->
                         now.isBefore(BallotTerms.of(offer).exclusionsUntil())
                                 ? Optional.empty()
-                                : Refusal.wrongStatus(
+                                : SaleRefusal.wrongStatus(
                                         "The list closes too soon for the customer to object to an exclusion"));
     }
 
-    public Optional<Refusal> whyNoReadmissions() {
+    public Optional<SaleRefusal> whyNoReadmissions() {
         return progress.step() == Ballot.Step.ENTERING
                         && now.isBefore(BallotTerms.of(offer).listClosesAt())
                 ? Optional.empty()
-                : Refusal.wrongStatus("The list of lots has closed, and cannot change");
+                : SaleRefusal.wrongStatus("The list of lots has closed, and cannot change");
     }
 }

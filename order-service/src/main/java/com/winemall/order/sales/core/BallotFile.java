@@ -92,7 +92,7 @@ public final class BallotFile {
     }
 
     /// @param lot null if the line is about the wine as a whole
-    void addOutcome(Instant at, ProductId wine, @Nullable BallotLot lot, Outcome outcome) {
+    void addOutcome(Instant at, ProductId wine, @Nullable BallotLot lot, BallotOutcome outcome) {
         add(
                 text("at", at)
                         + text("event", outcome.event())

@@ -3,8 +3,8 @@ package com.winemall.order.sales.core;
 import com.winemall.contracts.CancelReason;
 import com.winemall.order.sales.core.BallotRecords.FollowedLot;
 import com.winemall.order.sales.core.LotOutcome.Stage;
-import com.winemall.order.sales.core.Outcome.By;
-import com.winemall.order.sales.core.Outcome.Event;
+import com.winemall.order.sales.core.BallotOutcome.By;
+import com.winemall.order.sales.core.BallotOutcome.Event;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -100,7 +100,7 @@ final class BallotOutcomes {
         var stage = Stage.DRAWN;
         if (lot.passed()) {
             stage = Stage.PASSED_OVER;
-            var reason = before.held() == 0 ? "WINS_MAX" : Outcome.ACCOUNT_DELETED;
+            var reason = before.held() == 0 ? "WINS_MAX" : BallotOutcome.ACCOUNT_DELETED;
             write(now, lot, Event.PASSED_OVER.of(before.held(), reason));
         } else {
             write(now, lot, Event.PASSED_ON.of(lot.granted() - before.held()));
@@ -154,7 +154,7 @@ final class BallotOutcomes {
 
     /// The orders of a deleted or blocked account end as if their customer had cancelled them or
     /// let them lapse. The file tells these apart, because staff can delete and block accounts.
-    private Outcome endOf(BallotLot lot, WonOrder order, int units) {
+    private BallotOutcome endOf(BallotLot lot, WonOrder order, int units) {
         var reason = Objects.requireNonNull(order.reason());
         return switch (reason) {
             case PAYMENT_TIMEOUT ->
@@ -165,7 +165,7 @@ final class BallotOutcomes {
             case CUSTOMER_REQUEST ->
                     records.whoLeft(List.of(lot.customerId())).isEmpty()
                             ? By.CUSTOMER.cancelled(units, null)
-                            : By.SHOP.cancelled(units, Outcome.ACCOUNT_DELETED);
+                            : By.SHOP.cancelled(units, BallotOutcome.ACCOUNT_DELETED);
             case STOCK_OUT,
                     COUPON_REJECTED,
                     PRODUCT_NOT_FOUND,
@@ -240,13 +240,13 @@ final class BallotOutcomes {
         return offer.item(lot.itemId()).item.position();
     }
 
-    private void write(LockedSale item, Outcome outcome) {
+    private void write(LockedSale item, BallotOutcome outcome) {
         if (!outcome.isEmpty()) {
             file.addOutcome(now, item.plan.productId(), null, outcome);
         }
     }
 
-    private void write(Instant at, BallotLot lot, Outcome outcome) {
+    private void write(Instant at, BallotLot lot, BallotOutcome outcome) {
         if (!outcome.isEmpty()) {
             file.addOutcome(at, offer.item(lot.itemId()).plan.productId(), lot, outcome);
         }

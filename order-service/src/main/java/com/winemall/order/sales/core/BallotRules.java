@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /// One wine of a ballot promises units only through orders. The draw concerns all wines, and is in
 /// [LockedBallot].
-record BallotRules(LockedSale sale) implements AdmissionRules, WishPolicy {
+record BallotRules(LockedSale sale) implements AdmissionRules, GrantPolicy {
 
     private static final Duration EXTENSION_MAX = Duration.ofDays(1);
 
@@ -31,10 +31,10 @@ record BallotRules(LockedSale sale) implements AdmissionRules, WishPolicy {
     public void grown(int moreUnits) {}
 
     @Override
-    public Optional<Refusal> shrink(int fewerUnits) {
+    public Optional<SaleRefusal> shrink(int fewerUnits) {
         int ordered = records().claimsOn(sale.id).ordered();
         return ordered > sale.plan.quantity() - fewerUnits
-                ? Optional.of(new Refusal.LessThanPromised(ordered))
+                ? Optional.of(new SaleRefusal.LessThanPromised(ordered))
                 : Optional.empty();
     }
 
@@ -85,17 +85,17 @@ record BallotRules(LockedSale sale) implements AdmissionRules, WishPolicy {
     }
 
     @Override
-    public Optional<Refusal> whyNotChangedTo(SalePlan next) {
+    public Optional<SaleRefusal> whyNotChangedTo(SalePlan next) {
         return sale.offer.items().stream().allMatch(it -> it.status == SaleStatus.SCHEDULED)
                         || next.equals(sale.plan.adjustedTo(next).withQuantity(next.quantity()))
                 ? Optional.empty()
-                : Refusal.wrongStatus(
+                : SaleRefusal.wrongStatus(
                         "The ballot has opened: only the end, the payment window, the payment methods and the quantity can change");
     }
 
     /// A change that also asks for more units is repeated when they have come.
     @Override
-    public Optional<Refusal> adjustTo(SalePlan next) {
+    public Optional<SaleRefusal> adjustTo(SalePlan next) {
         if (next.quantity() <= sale.plan.quantity()) {
             sale.plan = next;
         }
@@ -103,25 +103,25 @@ record BallotRules(LockedSale sale) implements AdmissionRules, WishPolicy {
     }
 
     @Override
-    public Optional<Refusal> openNow() {
+    public Optional<SaleRefusal> openNow() {
         sale.opensAt = LockedSale.earlier(sale.opensAt, sale.now);
         return Optional.empty();
     }
 
     /// Any order can still be cancelled, and its units would then skip the lots that wait.
     @Override
-    public Optional<Refusal> whyNotClosed() {
+    public Optional<SaleRefusal> whyNotClosed() {
         if (sale.status.isOver() || !hasEntrants()) {
             return Optional.empty();
         }
         if (!records().progress().hasBeenDrawn()) {
-            return Refusal.wrongStatus(
+            return SaleRefusal.wrongStatus(
                     "Entrants are waiting for the draw; call the ballot off instead, which tells them");
         }
         return records().waitingLots(sale.id, SalePlan.PER_CUSTOMER_MAX, 1).isEmpty()
                         && records().claimsOn(sale.id).awaitingOrders() == 0
                 ? Optional.empty()
-                : Refusal.againstEntrants(
+                : SaleRefusal.againstEntrants(
                         "endsAt",
                         "Lots are waiting for bottles that come back; let the ballot end by itself, or call it off");
     }
@@ -141,7 +141,7 @@ record BallotRules(LockedSale sale) implements AdmissionRules, WishPolicy {
     }
 
     @Override
-    public Optional<Refusal> withdraw(String staff) {
+    public Optional<SaleRefusal> withdraw(String staff) {
         return Optional.empty();
     }
 

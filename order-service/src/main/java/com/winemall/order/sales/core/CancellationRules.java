@@ -2,7 +2,7 @@ package com.winemall.order.sales.core;
 
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.order.QueueEvent.SaleCalledOff;
+import com.winemall.contracts.order.SaleNotice.SaleCancelled;
 import com.winemall.order.orders.core.LockedOrder;
 import com.winemall.order.orders.core.Order;
 import java.time.Duration;
@@ -39,7 +39,7 @@ public record CancellationRules(LockedSale sale) {
         var later = sale.now.plus(SaleTimes.RETURN_INTERVAL);
         var orders = sale.records.cancellableOrders(ORDERS_PER_STEP);
         sale.effects.cancelledOrders().addAll(orders);
-        var last = sale.offer.current().calledOffLast().stream().map(Sale::id).toList();
+        var last = sale.offer.current().cancelledLast().stream().map(Sale::id).toList();
         boolean isWhole = last.contains(sale.id);
         var items = isWhole ? last.stream().map(sale.offer::item).toList() : List.of(sale);
         // Admissions may still become orders, for as long as Redis is down.
@@ -50,7 +50,7 @@ public record CancellationRules(LockedSale sale) {
             sale.effects
                     .notices()
                     .add(
-                            new SaleCalledOff(
+                            new SaleCancelled(
                                     sale.item.offerId(),
                                     customer,
                                     isWhole ? 0 : sale.item.position() + 1,
@@ -89,7 +89,7 @@ public record CancellationRules(LockedSale sale) {
                         .filter(it -> it.cancellation != null)
                         .map(it -> it.plan.productId())
                         .toList();
-        order.callOff(
+        order.cancelWines(
                 wines,
                 new Order.Cancellation(
                         CancelReason.OPERATOR, sale.current().cancellationMessage()));
@@ -98,16 +98,16 @@ public record CancellationRules(LockedSale sale) {
     /// Hides a sale that was planned by mistake, and returns its units to the stock.
     ///
     /// @param staff the name of the operator
-    public Optional<Refusal> delete(String staff) {
+    public Optional<SaleRefusal> delete(String staff) {
         if (sale.records.hasCustomers()) {
-            return Optional.of(new Refusal.HasCustomers());
+            return Optional.of(new SaleRefusal.HasCustomers());
         }
-        if (sale.records.isTransferTarget()) {
-            return Optional.of(new Refusal.IsTransferTarget());
+        if (sale.records.isTargetRelease()) {
+            return Optional.of(new SaleRefusal.IsTargetRelease());
         }
         if (sale.cancellation != null && !sale.cancellation.isFinished()) {
             // Its customers have yet to be told.
-            return Optional.of(new Refusal.StillOpen());
+            return Optional.of(new SaleRefusal.StillOpen());
         }
         var refusal = sale.admission.withdraw(staff);
         if (refusal.isEmpty()) {

@@ -7,12 +7,12 @@ import java.util.Optional;
 public record ClosingRules(LockedSale sale) {
 
     /// Chooses where the units go that neither admissions nor wishes have taken.
-    public Optional<Refusal> choose(Leftover next) {
+    public Optional<SaleRefusal> choose(Leftover next) {
         if (sale.hasReturnedUnits()) {
-            return Refusal.wrongStatus("The rest has left the sale");
+            return SaleRefusal.wrongStatus("The rest has left the sale");
         }
         if (sale.cancellation != null) {
-            return Refusal.wrongStatus(
+            return SaleRefusal.wrongStatus(
                     "The sale was called off, so its rest goes back to the stock");
         }
         sale.leftover = next;
@@ -57,13 +57,13 @@ public record ClosingRules(LockedSale sale) {
     /// A release cannot take the rest of an allocation while it is getting its own units, or after
     /// its end.
     void handOutRest() {
-        new CounterRules(sale).follow();
-        boolean isGranting = sale.cancellation == null && sale.wishes.grant();
-        var transferTo = sale.leftover.itemId();
+        new CounterSaleRules(sale).follow();
+        boolean isGranting = sale.cancellation == null && sale.grantPolicy.grant();
+        var targetRelease = sale.leftover.itemId();
         var target =
-                transferTo == null || sale.admission.free() == 0
+                targetRelease == null || sale.admission.free() == 0
                         ? null
-                        : sale.records.statusOf(transferTo);
+                        : sale.records.statusOf(targetRelease);
         boolean isForStaff =
                 sale.leftover.to() == Leftover.Destination.STAFF
                         || (target != null && target.isOver());
@@ -86,7 +86,7 @@ public record ClosingRules(LockedSale sale) {
 
     void returnUnits() {
         if (sale.cancellation == null) {
-            sale.wishes.end();
+            sale.grantPolicy.end();
         }
         sale.status = SaleStatus.RETURNING;
         sale.growsTo = null;

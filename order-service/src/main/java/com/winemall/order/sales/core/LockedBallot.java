@@ -2,7 +2,7 @@ package com.winemall.order.sales.core;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.SaleId;
-import com.winemall.contracts.order.QueueEvent;
+import com.winemall.contracts.order.SaleNotice;
 import com.winemall.order.sales.core.Ballot.Cursor;
 import com.winemall.order.sales.core.Ballot.Step;
 import java.time.Duration;
@@ -149,11 +149,11 @@ public final class LockedBallot {
                 Objects.requireNonNullElseGet(
                         closed.receipt(), () -> signer.sign(first.id, closed.hash()));
         for (var entry : entries) {
-            if (!isCalledOff(entry)) {
+            if (!isCancelled(entry)) {
                 first.effects
                         .notices()
                         .add(
-                                new QueueEvent.BallotListed(
+                                new SaleNotice.BallotListed(
                                         first.id,
                                         entry.customerId(),
                                         0,
@@ -290,11 +290,11 @@ public final class LockedBallot {
         records.grantedTo(customersOf(entries)).forEach(lot -> skipped.add(lot.customerId()));
         var wine = offer.items().size() == 1 ? first.wine : null;
         for (var entry : entries) {
-            if (!skipped.contains(entry.customerId()) && !isCalledOff(entry)) {
+            if (!skipped.contains(entry.customerId()) && !isCancelled(entry)) {
                 first.effects
                         .notices()
                         .add(
-                                new QueueEvent.BallotLost(
+                                new SaleNotice.BallotLost(
                                         first.id,
                                         entry.customerId(),
                                         0,
@@ -314,7 +314,7 @@ public final class LockedBallot {
         first.effects
                 .notices()
                 .add(
-                        new QueueEvent.BallotWinReduced(
+                        new SaleNotice.BallotWinReduced(
                                 first.id,
                                 lot.customerId(),
                                 item.item.position() + 1,
@@ -330,7 +330,7 @@ public final class LockedBallot {
     }
 
     /// A cancellation has a mail of its own.
-    private boolean isCalledOff(BallotEntry entry) {
+    private boolean isCancelled(BallotEntry entry) {
         return IntStream.range(0, entry.units().size())
                 .allMatch(i ->
                         entry.units().get(i) == 0 || offer.items().get(i).cancellation != null);

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /// All items of an offer in the transaction that has locked them. The caller stores each of them.
 public final class LockedOffer {
 
-    final ListMails listMails = new ListMails(this);
+    final AllocationMails listMails = new AllocationMails(this);
 
     private final Function<SaleId, SaleRecords> records;
     private List<LockedSale> items;

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A limited sale in the transaction that has locked it. Its start, its end and the steps of its
 /// timer are decided here; the other rules are grouped by their subject. The kinds of sales differ
-/// only in their [AdmissionRules] and their [WishPolicy].
+/// only in their [AdmissionRules] and their [GrantPolicy].
 ///
 /// The caller stores [#current] and the [#effects]. A rule that refuses has changed nothing.
 public final class LockedSale {
@@ -22,7 +22,7 @@ public final class LockedSale {
 
     private final Sale stored;
     final AdmissionRules admission;
-    final WishPolicy wishes;
+    final GrantPolicy grantPolicy;
 
     // The rules in this package change these.
     Sale.Item item;
@@ -65,16 +65,16 @@ public final class LockedSale {
         dueAt = stored.dueAt();
         deletedAt = stored.deletedAt();
         if (stored.isRelease()) {
-            admission = new PoolRules(this);
-            wishes = new OldestWishFirst(this);
+            admission = new ReleaseRules(this);
+            grantPolicy = new OldestRequestFirst(this);
         } else if (stored.isBallot()) {
             var ballot = new BallotRules(this);
             admission = ballot;
-            wishes = ballot;
+            grantPolicy = ballot;
         } else {
-            var list = new ListRules(this);
+            var list = new AllocationRules(this);
             admission = list;
-            wishes = new WishesInListOrder(this, list);
+            grantPolicy = new RequestsInListOrder(this, list);
         }
     }
 
@@ -97,8 +97,8 @@ public final class LockedSale {
     /// Returns the rules that only an allocation has.
     ///
     /// @throws IllegalStateException if this is another kind of sale
-    public ListRules list() {
-        if (admission instanceof ListRules list) {
+    public AllocationRules list() {
+        if (admission instanceof AllocationRules list) {
             return list;
         }
         throw new IllegalStateException(id + " is not an allocation, and has no list");
@@ -112,8 +112,8 @@ public final class LockedSale {
     }
 
     /// Opens the sale now, or as soon as it has its units.
-    public Optional<Refusal> open() {
-        var refusal = isOver() ? Refusal.wrongStatus("The sale has ended") : admission.openNow();
+    public Optional<SaleRefusal> open() {
+        var refusal = isOver() ? SaleRefusal.wrongStatus("The sale has ended") : admission.openNow();
         if (refusal.isEmpty() && status == SaleStatus.SCHEDULED) {
             allotment().allot();
         } else if (refusal.isEmpty() && status == SaleStatus.OPEN) {
@@ -173,7 +173,7 @@ public final class LockedSale {
             closing().end();
             return;
         }
-        new CounterRules(this).follow();
+        new CounterSaleRules(this).follow();
         var next = admission.keepTimes();
         if (shrinkage.lacking() > 0) {
             next = earlier(next, now.plus(SaleTimes.RETURN_INTERVAL));

@@ -4,7 +4,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.order.orders.core.placement.OrderOrigin;
-import com.winemall.order.sales.core.LogEntry.Action;
+import com.winemall.order.sales.core.AllocationLogEntry.Action;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +25,7 @@ public final class LockedShare {
     private final Instant now;
     private final List<Part> parts;
 
-    LockedShare(Offer offer, CustomerId customer, Function<Sale, ListChanges> lists, Instant now) {
+    LockedShare(Offer offer, CustomerId customer, Function<Sale, AllocationChanges> lists, Instant now) {
         this.offer = offer;
         this.now = now;
         this.parts =
@@ -38,18 +38,18 @@ public final class LockedShare {
     /// @param quantities by the id of their item; there is at least one, and none is 0
     /// @param key a repeated request with the same key gets the same order
     /// @return the draw of the order's first line
-    public Placing take(Map<SaleId, Integer> quantities, @Nullable String key) {
-        Predicate<Draw> hasKey = it -> key != null && key.equals(it.requestKey());
+    public AllocationOrderResult take(Map<SaleId, Integer> quantities, @Nullable String key) {
+        Predicate<AllocationOrder> hasKey = it -> key != null && key.equals(it.requestKey());
         var repeated = anyDraw(hasKey);
         if (repeated.isPresent()) {
             boolean isSame =
                     parts.stream()
                             .allMatch(it ->
-                                    it.last(hasKey).map(Draw::ordered).orElse(0)
+                                    it.last(hasKey).map(AllocationOrder::ordered).orElse(0)
                                             == it.unitsIn(quantities));
             return isSame
-                    ? new Placing.Placed(repeated.get())
-                    : new Placing.Refused(new Refusal.KeyReused());
+                    ? new AllocationOrderResult.Placed(repeated.get())
+                    : new AllocationOrderResult.Refused(new SaleRefusal.KeyReused());
         }
         var wanted = parts.stream().filter(it -> it.unitsIn(quantities) > 0).toList();
         var refusal =
@@ -58,7 +58,7 @@ public final class LockedShare {
                         .or(() -> whyNotTaken(wanted, quantities))
                         .or(() -> whyTooFew(quantities));
         if (refusal.isPresent()) {
-            return new Placing.Refused(refusal.get());
+            return new AllocationOrderResult.Refused(refusal.get());
         }
         open().forEach(it -> it.list.put(it.share().declining(false)));
         var first = wanted.getFirst();
@@ -67,40 +67,40 @@ public final class LockedShare {
                         first.customer,
                         wanted.stream().map(it -> it.item.line(it.unitsIn(quantities))).toList(),
                         first.item.terms(OrderOrigin.SHARE, WhenOutOfStock.CANCEL));
-        List<Draw> draws = new ArrayList<>();
+        List<AllocationOrder> draws = new ArrayList<>();
         for (var part : wanted) {
             draws.add(part.list.noteDraw(Action.TAKEN, order, part.unitsIn(quantities), key, null));
         }
-        return new Placing.Placed(draws.getFirst());
+        return new AllocationOrderResult.Placed(draws.getFirst());
     }
 
-    private Optional<Refusal> whyNoFurtherOrder() {
+    private Optional<SaleRefusal> whyNoFurtherOrder() {
         if (open().allMatch(it -> it.share().quantity() == 0)) {
-            return Optional.of(new Refusal.NoShare());
+            return Optional.of(new SaleRefusal.NoShare());
         }
         boolean hasAll = open().allMatch(it -> it.left() == 0);
         return anyDraw(it ->
                         it.action() == Action.TAKEN
-                                && (hasAll ? it.isLive() : it.state() == Draw.State.UNPAID))
-                .map(it -> new Refusal.TakenBefore(it.orderId()));
+                                && (hasAll ? it.isLive() : it.state() == AllocationOrder.State.UNPAID))
+                .map(it -> new SaleRefusal.TakenBefore(it.orderId()));
     }
 
-    private static Optional<Refusal> whyNotTaken(
+    private static Optional<SaleRefusal> whyNotTaken(
             List<Part> wanted, Map<SaleId, Integer> quantities) {
         for (var part : wanted) {
             if (part.unitsIn(quantities) > part.left()) {
                 return Optional.of(
-                        new Refusal.MoreThanTheShare(part.item.plan().productId(), part.left()));
+                        new SaleRefusal.MoreThanTheShare(part.item.plan().productId(), part.left()));
             }
         }
         return wanted.stream().anyMatch(it -> it.unitsIn(quantities) > it.inAllotment())
-                ? Optional.of(new Refusal.NotBackYet())
+                ? Optional.of(new SaleRefusal.NotBackYet())
                 : Optional.empty();
     }
 
     /// The minimum yields to a small share. It does not yield to the customer's earlier orders,
     /// which could be cancelled afterwards.
-    private Optional<Refusal> whyTooFew(Map<SaleId, Integer> quantities) {
+    private Optional<SaleRefusal> whyTooFew(Map<SaleId, Integer> quantities) {
         int demanded = offer.first().plan().minimumBottles();
         if (demanded == 0) {
             return Optional.empty();
@@ -108,20 +108,20 @@ public final class LockedShare {
         int least =
                 Math.min(demanded, open().mapToInt(it -> it.bottles(it.share().quantity())).sum());
         return open().mapToInt(it -> it.bottles(it.unitsIn(quantities))).sum() < least
-                ? Optional.of(new Refusal.FewerThanTheMinimum(least))
+                ? Optional.of(new SaleRefusal.FewerThanTheMinimum(least))
                 : Optional.empty();
     }
 
     /// Declines all wines, which ends the reminders. The share stays the customer's until the end.
-    public Optional<Refusal> decline() {
+    public Optional<SaleRefusal> decline() {
         return declineAll(parts);
     }
 
-    public Optional<Refusal> declineItem(SaleId item) {
+    public Optional<SaleRefusal> declineItem(SaleId item) {
         return declineAll(List.of(partOf(item)));
     }
 
-    private Optional<Refusal> declineAll(List<Part> declined) {
+    private Optional<SaleRefusal> declineAll(List<Part> declined) {
         for (var part : declined) {
             if (part.isOpen() && !part.share().declined()) {
                 part.list.put(part.share().declining(true));
@@ -134,37 +134,37 @@ public final class LockedShare {
     /// Wishes for units of one wine beyond the share.
     ///
     /// @param quantity 0 withdraws the wish, which is possible until a part of it is granted
-    public Optional<Refusal> wish(SaleId item, int quantity) {
+    public Optional<SaleRefusal> request(SaleId item, int quantity) {
         var part = partOf(item);
         if (part.last(it -> it.action() == Action.GRANTED).isPresent()) {
-            return Optional.of(new Refusal.WishGranted());
+            return Optional.of(new SaleRefusal.RequestGranted());
         }
         var refusal =
                 whyNotOffered(List.of(part))
-                        .filter(it -> quantity > 0 || !(it instanceof Refusal.Ended));
-        if (refusal.isEmpty() && part.share().wished() != quantity) {
-            part.list.put(part.share().wishing(quantity));
-            part.list.note(Action.WISHED, part.customer, quantity, null);
+                        .filter(it -> quantity > 0 || !(it instanceof SaleRefusal.Ended));
+        if (refusal.isEmpty() && part.share().requested() != quantity) {
+            part.list.put(part.share().requesting(quantity));
+            part.list.note(Action.REQUESTED, part.customer, quantity, null);
         }
         return refusal;
     }
 
     /// Returns empty if at least one of these wines is on offer to the customer.
-    private Optional<Refusal> whyNotOffered(List<Part> some) {
+    private Optional<SaleRefusal> whyNotOffered(List<Part> some) {
         if (some.stream().noneMatch(Part::wasOffered)) {
             return Optional.of(offer.refusalWithoutShare(now));
         }
         return some.stream().anyMatch(Part::isOpen)
                 ? Optional.empty()
                 : Optional.of(
-                        new Refusal.Ended(LockedSale.earlier(offer.first().plan().endsAt(), now)));
+                        new SaleRefusal.Ended(LockedSale.earlier(offer.first().plan().endsAt(), now)));
     }
 
     private Stream<Part> open() {
         return parts.stream().filter(Part::isOpen);
     }
 
-    private Optional<Draw> anyDraw(Predicate<Draw> which) {
+    private Optional<AllocationOrder> anyDraw(Predicate<AllocationOrder> which) {
         return parts.stream().flatMap(it -> it.last(which).stream()).findFirst();
     }
 
@@ -173,7 +173,7 @@ public final class LockedShare {
     }
 
     /// What the customer has of one wine.
-    private record Part(Sale item, CustomerId customer, ListChanges list) {
+    private record Part(Sale item, CustomerId customer, AllocationChanges list) {
 
         boolean wasOffered() {
             return item.offers().sentAt() != null && list.holdings().isListed(customer);
@@ -204,7 +204,7 @@ public final class LockedShare {
             return units * list.context().packSizes().applyAsInt(item.plan().productId());
         }
 
-        Optional<Draw> last(Predicate<Draw> which) {
+        Optional<AllocationOrder> last(Predicate<AllocationOrder> which) {
             return list.holdings().last(customer, which);
         }
     }

@@ -13,15 +13,15 @@ public final class LockedShares {
 
     private final Offer offer;
     private final SaleContext context;
-    private final Map<SaleId, ListChanges> lists = new HashMap<>();
+    private final Map<SaleId, AllocationChanges> lists = new HashMap<>();
 
     /// @param holdings reads an item's shares and orders of the customers whose shares are locked
-    public LockedShares(Offer offer, Function<SaleId, Holdings> holdings, SaleContext context) {
+    public LockedShares(Offer offer, Function<SaleId, AllocationBalances> holdings, SaleContext context) {
         this.offer = offer;
         this.context = context;
         for (var item : offer.items()) {
             var own = holdings.apply(item.id());
-            lists.put(item.id(), new ListChanges(new SaleEffects(), context, () -> own));
+            lists.put(item.id(), new AllocationChanges(new SaleEffects(), context, () -> own));
         }
     }
 
@@ -34,7 +34,7 @@ public final class LockedShares {
         return listOf(item).effects();
     }
 
-    private ListChanges listOf(Sale item) {
+    private AllocationChanges listOf(Sale item) {
         return Objects.requireNonNull(lists.get(item.id()));
     }
 }

@@ -34,12 +34,12 @@ public record Offer(List<Sale> items) {
 
     /// Returns the answer for a customer who is not on the list of an allocation. Before the offers
     /// are sent, all customers get the same answer, so it does not tell who is on the list.
-    public Refusal refusalWithoutShare(Instant now) {
+    public SaleRefusal refusalWithoutShare(Instant now) {
         var plan = first().plan();
         return items.stream().allMatch(it -> it.offers().sentAt() == null)
                         && now.isBefore(plan.endsAt())
-                ? new Refusal.NotOpen(plan.startsAt())
-                : new Refusal.NoShare();
+                ? new SaleRefusal.NotOpen(plan.startsAt())
+                : new SaleRefusal.NoShare();
     }
 
     public SaleId id() {
@@ -81,7 +81,7 @@ public record Offer(List<Sale> items) {
     }
 
     /// Returns the items that were called off last and together, or none unless all are called off.
-    public List<Sale> calledOffLast() {
+    public List<Sale> cancelledLast() {
         var byTime = new TreeMap<Instant, List<Sale>>();
         for (var item : items) {
             var cancellation = item.cancellation();
@@ -95,7 +95,7 @@ public record Offer(List<Sale> items) {
 
     /// Returns the merchant's last words if all items were called off, and otherwise null.
     public @Nullable String cancellationMessage() {
-        var last = calledOffLast();
+        var last = cancelledLast();
         return last.isEmpty() ? null : last.getFirst().cancellationMessage();
     }
 

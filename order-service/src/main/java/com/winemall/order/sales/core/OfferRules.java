@@ -13,7 +13,7 @@ public record OfferRules(LockedOffer offer) {
 
     /// @param plans one for each item that the offer is to have, in their order
     /// @param leftover of an item that gets a new wine
-    public Optional<Refusal> replan(
+    public Optional<SaleRefusal> replan(
             List<SalePlan> plans, Function<SalePlan, Leftover> leftover, String staff) {
         if (!offer.current().wines().equals(plans.stream().map(SalePlan::productId).toList())) {
             var refusal = arrange(plans, leftover, staff);
@@ -26,7 +26,7 @@ public record OfferRules(LockedOffer offer) {
         for (var it : offer.items()) {
             if (!changing.contains(it)
                     && !next.apply(it).equals(next.apply(it).withWineOf(it.plan))) {
-                return Refusal.wrongStatus("A wine that was called off cannot change");
+                return SaleRefusal.wrongStatus("A wine that was called off cannot change");
             }
         }
         // A change that asks for more units is repeated when they have come. Until then, only an
@@ -43,19 +43,19 @@ public record OfferRules(LockedOffer offer) {
 
     /// Gives each plan an item. The first item stays, because the offer has its id; each other one
     /// stays with its wine, so that it keeps its earmarked units.
-    private Optional<Refusal> arrange(
+    private Optional<SaleRefusal> arrange(
             List<SalePlan> plans, Function<SalePlan, Leftover> leftover, String staff) {
         if (offer.items().stream().anyMatch(it -> it.status != SaleStatus.SCHEDULED)) {
-            return Refusal.wrongStatus("The units are set aside, so the wine and the price stay");
+            return SaleRefusal.wrongStatus("The units are set aside, so the wine and the price stay");
         }
         var first = offer.first();
         if (!sells(first, plans.getFirst().productId())) {
             // The HTTP API lets a release of one wine change it in any case.
-            if (offer.items().size() > 1 && first.records.isTransferTarget()) {
-                return Optional.of(new Refusal.IsTransferTarget());
+            if (offer.items().size() > 1 && first.records.isTargetRelease()) {
+                return Optional.of(new SaleRefusal.IsTargetRelease());
             }
             if (hasList() && offer.current().item(plans.getFirst().productId()).isPresent()) {
-                return Refusal.wrongStatus(
+                return SaleRefusal.wrongStatus(
                         "Empty the list before another of its wines becomes the first one");
             }
             first.leftover = leftover.apply(plans.getFirst());
@@ -104,11 +104,11 @@ public record OfferRules(LockedOffer offer) {
         return added;
     }
 
-    public Optional<Refusal> open() {
+    public Optional<SaleRefusal> open() {
         return each(running(), LockedSale::open);
     }
 
-    public Optional<Refusal> close() {
+    public Optional<SaleRefusal> close() {
         var refusal =
                 offer.items().stream()
                         .flatMap(it -> it.admission.whyNotClosed().stream())
@@ -140,7 +140,7 @@ public record OfferRules(LockedOffer offer) {
     }
 
     /// @param staff the name of the operator
-    public Optional<Refusal> delete(String staff) {
+    public Optional<SaleRefusal> delete(String staff) {
         return each(offer.items(), it -> it.cancelling().delete(staff));
     }
 
@@ -151,8 +151,8 @@ public record OfferRules(LockedOffer offer) {
     }
 
     /// Stops at the first refusal.
-    private Optional<Refusal> each(
-            List<LockedSale> items, Function<LockedSale, Optional<Refusal>> rule) {
+    private Optional<SaleRefusal> each(
+            List<LockedSale> items, Function<LockedSale, Optional<SaleRefusal>> rule) {
         for (var item : items) {
             var refusal = rule.apply(item);
             if (refusal.isPresent()) {

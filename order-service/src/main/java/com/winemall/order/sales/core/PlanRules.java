@@ -8,7 +8,7 @@ public record PlanRules(LockedSale sale) {
     /// Changes the plan. Once the allotment is requested, the wine and the price stay. A larger
     /// quantity then counts when product-service has set the units aside. A smaller one counts at
     /// once, and the other units go back to the stock.
-    public Optional<Refusal> replan(SalePlan next) {
+    public Optional<SaleRefusal> replan(SalePlan next) {
         var refusal = whyNotChangedTo(next);
         if (refusal.isPresent()) {
             return refusal;
@@ -33,16 +33,16 @@ public record PlanRules(LockedSale sale) {
         return refusal;
     }
 
-    Optional<Refusal> whyNotChangedTo(SalePlan next) {
+    Optional<SaleRefusal> whyNotChangedTo(SalePlan next) {
         if (sale.isOver()) {
-            return Refusal.wrongStatus("The plan cannot change after the end");
+            return SaleRefusal.wrongStatus("The plan cannot change after the end");
         }
         boolean grows = next.quantity() > sale.plan.quantity();
         if (sale.status == SaleStatus.ALLOTTING && grows) {
             return unitsAreOnTheirWay();
         }
         if (sale.status != SaleStatus.SCHEDULED && !next.hasWineAndPriceOf(sale.plan)) {
-            return Refusal.wrongStatus("The units are set aside, so the wine and the price stay");
+            return SaleRefusal.wrongStatus("The units are set aside, so the wine and the price stay");
         }
         return sale.admission
                 .whyNotChangedTo(next)
@@ -51,34 +51,34 @@ public record PlanRules(LockedSale sale) {
 
     /// Returns the first term that the new plan makes worse for entrants. Staff could otherwise let
     /// the first places fail until the turn of a friend has come.
-    private Optional<Refusal> worseningBy(SalePlan next) {
+    private Optional<SaleRefusal> worseningBy(SalePlan next) {
         var ofShop = sale.context.timeToPay();
         if (next.timeToPay(ofShop).compareTo(sale.plan.timeToPay(ofShop)) < 0) {
-            return Refusal.againstEntrants(
+            return SaleRefusal.againstEntrants(
                     "paymentWindow", "The time to pay can only become longer");
         }
         if (next.endsAt().isBefore(sale.plan.endsAt())) {
-            return Refusal.againstEntrants("endsAt", "The end can only become later");
+            return SaleRefusal.againstEntrants("endsAt", "The end can only become later");
         }
         if (!next.hasAllMethodsOf(sale.plan)) {
-            return Refusal.againstEntrants("waysToPay", "Payment methods can only be added");
+            return SaleRefusal.againstEntrants("waysToPay", "Payment methods can only be added");
         }
         // A wine that still lacks its units has taken no entries.
         return sale.status == SaleStatus.OPEN && next.quantity() < sale.plan.quantity()
-                ? Refusal.againstEntrants(
+                ? SaleRefusal.againstEntrants(
                         "quantity", "The quantity can only grow; write broken bottles off")
                 : Optional.empty();
     }
 
     /// Writes off units of the sale that have broken or are missing. They leave the stock without
     /// being for sale in between.
-    public Optional<Refusal> writeOff(int units, String reason) {
+    public Optional<SaleRefusal> writeOff(int units, String reason) {
         if (sale.status == SaleStatus.SCHEDULED) {
-            return Refusal.wrongStatus(
+            return SaleRefusal.wrongStatus(
                     "The sale is only planned: lower its quantity, then correct the stock");
         }
         if (sale.hasReturnedUnits()) {
-            return Refusal.wrongStatus("The rest has left the sale; correct the stock instead");
+            return SaleRefusal.wrongStatus("The rest has left the sale; correct the stock instead");
         }
         var refusal = shrinkTo(sale.shrinkage.writingOff(units, reason, sale.now));
         if (refusal.isEmpty() && sale.status == SaleStatus.OPEN) {
@@ -92,7 +92,7 @@ public record PlanRules(LockedSale sale) {
 
     /// The sale stops promising the units before product-service takes them, so every order finds
     /// its units whenever that happens.
-    private Optional<Refusal> shrinkTo(Shrinkage next) {
+    private Optional<SaleRefusal> shrinkTo(Shrinkage next) {
         if (sale.status == SaleStatus.ALLOTTING || sale.growsTo != null) {
             return unitsAreOnTheirWay();
         }
@@ -105,7 +105,7 @@ public record PlanRules(LockedSale sale) {
         return refusal;
     }
 
-    private static Optional<Refusal> unitsAreOnTheirWay() {
-        return Refusal.wrongStatus("Units are being set aside; try again in a moment");
+    private static Optional<SaleRefusal> unitsAreOnTheirWay() {
+        return SaleRefusal.wrongStatus("Units are being set aside; try again in a moment");
     }
 }

@@ -11,25 +11,25 @@ final class RoundRobin {
     private RoundRobin() {}
 
     /// @return the units for each wish
-    static int[] deal(int[] wished, int units) {
-        return deal(wished, new int[wished.length], units);
+    static int[] deal(int[] requested, int units) {
+        return deal(requested, new int[requested.length], units);
     }
 
     /// Goes on where an earlier deal has stopped.
     ///
     /// @param granted the units that each wish has already
     /// @return the further units for each wish
-    static int[] deal(int[] wished, int[] granted, int units) {
-        var dealt = new int[wished.length];
+    static int[] deal(int[] requested, int[] granted, int units) {
+        var dealt = new int[requested.length];
         var turns =
                 new PriorityQueue<>(
                         Comparator.<Integer>comparingInt(i -> granted[i] + dealt[i])
                                 .thenComparingInt(i -> i));
-        IntStream.range(0, wished.length).forEach(turns::add);
+        IntStream.range(0, requested.length).forEach(turns::add);
         int left = units;
         while (left > 0 && !turns.isEmpty()) {
             int next = turns.remove();
-            if (granted[next] + dealt[next] < wished[next]) {
+            if (granted[next] + dealt[next] < requested[next]) {
                 dealt[next]++;
                 left--;
                 turns.add(next);

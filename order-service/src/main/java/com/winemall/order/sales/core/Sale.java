@@ -104,8 +104,8 @@ public record Sale(
     }
 
     /// Returns who can enter a release when, and have how many units.
-    public Waves waves() {
-        return new Waves(this);
+    public TierSchedule waves() {
+        return new TierSchedule(this);
     }
 
     /// Returns whether the customers of an allocation can take their shares.

@@ -2,7 +2,7 @@ package com.winemall.order.sales.core;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.order.QueueEvent;
+import com.winemall.contracts.order.SaleNotice;
 import com.winemall.contracts.product.AllotmentCommand;
 import com.winemall.order.orders.core.Order;
 import java.util.ArrayList;
@@ -17,17 +17,17 @@ import java.util.Set;
 ///
 /// @param shares that were added or changed
 /// @param unlisted customers whose shares are deleted
-/// @param wishes of a release that have had their turn
+/// @param requests of a release that have had their turn
 /// @param notices become mails to customers
 public record SaleEffects(
         List<Order> placedOrders,
         Set<OrderId> cancelledOrders,
         Map<CustomerId, Share> shares,
         Set<CustomerId> unlisted,
-        List<LogEntry> log,
-        List<Wish> wishes,
+        List<AllocationLogEntry> log,
+        List<AllocationRequest> requests,
         List<AllotmentCommand> commands,
-        List<QueueEvent> notices) {
+        List<SaleNotice> notices) {
 
     SaleEffects() {
         this(

@@ -14,14 +14,14 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// What the merchant decides about a sale. An allocation has the defaults of the terms that only
-/// releases have: `perCustomer`, `waitingLine`, `arrivalsPerSecond`, `tiers` and `safeguards`.
+/// releases have: `perCustomer`, `hasWaitlist`, `arrivalsPerSecond`, `tiers` and `safeguards`.
 ///
 /// @param price of one unit in minor units; absent for the list price
 /// @param startsAt planned start
 /// @param perCustomer units that one customer may have, paid or not
-/// @param waitingLine whether customers may queue once the release is sold out
+/// @param hasWaitlist whether customers may queue once the release is sold out
 /// @param arrivalsPerSecond rate of the waiting room; absent for the default
-/// @param tiers empty if it opens to all at once; see [Waves]
+/// @param tiers empty if it opens to all at once; see [TierSchedule]
 /// @param paymentWindow the time to pay for customers who get units from the queue or for a wish;
 ///   absent for the shop's default, which a release or a ballot takes over when it opens
 /// @param message the merchant's words in the offers of an allocation. Only staff and the customers
@@ -38,7 +38,7 @@ public record SalePlan(
         Instant startsAt,
         Instant endsAt,
         int perCustomer,
-        boolean waitingLine,
+        @JsonProperty("waitingLine") boolean hasWaitlist,
         @Nullable Integer arrivalsPerSecond,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Tier> tiers,
         @Nullable Duration paymentWindow,
@@ -68,7 +68,7 @@ public record SalePlan(
     /// Returns whether one of the terms that only releases have differs from its default.
     public boolean hasReleaseTerms() {
         return perCustomer != 1
-                || waitingLine
+                || hasWaitlist
                 || arrivalsPerSecond != null
                 || !tiers.isEmpty()
                 || !safeguards.equals(Safeguards.NONE);
@@ -103,7 +103,7 @@ public record SalePlan(
                 start,
                 end,
                 perCustomer,
-                waitingLine,
+                hasWaitlist,
                 arrivalsPerSecond,
                 tiers,
                 paymentWindow,
@@ -130,7 +130,7 @@ public record SalePlan(
                 startsAt,
                 endsAt,
                 limit,
-                waitingLine,
+                hasWaitlist,
                 arrivalsPerSecond,
                 ownTiers,
                 paymentWindow,
@@ -181,7 +181,7 @@ public record SalePlan(
                 startsAt,
                 end,
                 perCustomer,
-                waitingLine,
+                hasWaitlist,
                 arrivalsPerSecond,
                 tiers,
                 window,

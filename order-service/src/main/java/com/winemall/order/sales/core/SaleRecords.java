@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
 public interface SaleRecords {
 
     /// Returns the whole list of an allocation, with its orders.
-    Holdings holdings();
+    AllocationBalances holdings();
 
     /// Returns one customer's part of the list of an allocation.
-    Holdings holdingsOf(CustomerId customer);
+    AllocationBalances holdingsOf(CustomerId customer);
 
     /// Returns the tables of a ballot. They belong to its first item.
     BallotRecords ballot();
@@ -32,7 +32,7 @@ public interface SaleRecords {
     List<CustomerId> participants(@Nullable UUID after, int max);
 
     /// Returns whether an allocation is going to transfer its rest to this sale.
-    boolean isTransferTarget();
+    boolean isTargetRelease();
 
     /// Reads the status of another sale without locking it.
     SaleStatus statusOf(SaleId other);
@@ -50,7 +50,7 @@ public interface SaleRecords {
 
     /// Locks the oldest wishes of a release that have not had their turn, if their customers still
     /// have an order of the release.
-    List<Wish> lockNextWishes(int max);
+    List<AllocationRequest> lockNextRequests(int max);
 
     /// @param open orders that have neither ended nor left the shop
     /// @param sent orders that were shipped or collected, and cannot be cancelled

@@ -6,7 +6,7 @@ import com.winemall.contracts.CustomerId;
 ///
 /// @param position in the merchant's list, which is the order of the wishes
 /// @param quantity units that are the customer's until the end; 0 if the customer can only wish
-/// @param wished the units that the customer wishes for beyond the share
+/// @param requested the units that the customer wishes for beyond the share
 /// @param declined whether the customer has declined the part of the share that is not taken yet
 /// @param removed whether the customer was taken off the list, and only keeps what was ordered
 /// @param hasLeft whether the customer has deleted the account
@@ -14,7 +14,7 @@ public record Share(
         CustomerId customerId,
         int position,
         int quantity,
-        int wished,
+        int requested,
         boolean declined,
         boolean removed,
         boolean hasLeft) {
@@ -27,7 +27,7 @@ public record Share(
     /// earlier refusal no longer counts, so the customer can decide again.
     Share listed(int at, int units) {
         return new Share(
-                customerId, at, units, wished, declined && units == quantity, false, hasLeft);
+                customerId, at, units, requested, declined && units == quantity, false, hasLeft);
     }
 
     /// @param taken the units in the customer's orders
@@ -36,19 +36,19 @@ public record Share(
     }
 
     public Share ofFormerCustomer() {
-        return new Share(customerId, position, quantity, wished, declined, removed, true);
+        return new Share(customerId, position, quantity, requested, declined, removed, true);
     }
 
     Share without(int units) {
         return new Share(
-                customerId, position, quantity - units, wished, declined, removed, hasLeft);
+                customerId, position, quantity - units, requested, declined, removed, hasLeft);
     }
 
-    Share wishing(int units) {
+    Share requesting(int units) {
         return new Share(customerId, position, quantity, units, declined, removed, hasLeft);
     }
 
     Share declining(boolean declines) {
-        return new Share(customerId, position, quantity, wished, declines, removed, hasLeft);
+        return new Share(customerId, position, quantity, requested, declines, removed, hasLeft);
     }
 }

@@ -23,7 +23,7 @@ public record Tier(
         @Nullable @Min(1) @Max(SalePlan.PER_CUSTOMER_MAX) Integer perCustomer,
         @Nullable UUID groupId) {
 
-    boolean includes(Standing customer) {
+    boolean includes(Eligibility customer) {
         if (groupId != null) {
             return customer.groups().contains(new CustomerGroupId(groupId));
         }

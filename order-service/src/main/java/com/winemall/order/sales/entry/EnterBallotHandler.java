@@ -2,7 +2,7 @@ package com.winemall.order.sales.entry;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.SaleId;
-import com.winemall.contracts.order.QueueEvent;
+import com.winemall.contracts.order.SaleNotice;
 import com.winemall.firstcome.pool.Lottery;
 import com.winemall.order.orders.Buyers;
 import com.winemall.order.orders.PackSizes;
@@ -15,7 +15,7 @@ import com.winemall.order.sales.core.BallotEntry;
 import com.winemall.order.sales.core.BallotEntryRules;
 import com.winemall.order.sales.core.BallotTerms;
 import com.winemall.order.sales.core.Offer;
-import com.winemall.order.sales.core.Refusal;
+import com.winemall.order.sales.core.SaleRefusal;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.starter.messaging.outbox.Outbox;
 import java.time.Clock;
@@ -76,7 +76,7 @@ public class EnterBallotHandler {
     /// Stores entries of one ballot with one commit. Each replaces its customer's earlier one.
     ///
     /// @return one for each entry; empty if it was stored
-    public List<Optional<Refusal>> handleAll(List<EnterSale> entries) {
+    public List<Optional<SaleRefusal>> handleAll(List<EnterSale> entries) {
         var rules = lock(entries.getFirst().offer().id());
         var offer = rules.offer();
         var isEligible = eligibility(offer, entries);
@@ -84,18 +84,18 @@ public class EnterBallotHandler {
                 decisions.whoDecided(
                         offer.id(), entries.stream().map(EnterSale::customerId).toList());
         Map<CustomerId, Ballots.Entrant> accepted = new HashMap<>();
-        List<Optional<Refusal>> answers = new ArrayList<>();
+        List<Optional<SaleRefusal>> answers = new ArrayList<>();
         for (var request : entries) {
             var entry = entryOf(request);
             var refusal =
                     offer.wines().equals(request.offer().wines())
                             ? rules.whyNot(entry.units(), packSizes::of)
-                            : Refusal.wrongStatus("The wines have just changed; choose again");
+                            : SaleRefusal.wrongStatus("The wines have just changed; choose again");
             if (refusal.isEmpty() && deciders.contains(request.customerId())) {
-                refusal = Optional.of(new Refusal.HasDecided());
+                refusal = Optional.of(new SaleRefusal.HasDecided());
             }
             if (refusal.isEmpty() && !isEligible.test(request)) {
-                refusal = Optional.of(new Refusal.NoShare());
+                refusal = Optional.of(new SaleRefusal.NoShare());
             }
             if (refusal.isEmpty()) {
                 var mailbox =
@@ -116,20 +116,20 @@ public class EnterBallotHandler {
         return answers;
     }
 
-    private QueueEvent confirmation(Offer offer, BallotEntry entry, Instant now) {
-        List<QueueEvent.EnteredItem> items = new ArrayList<>();
+    private SaleNotice confirmation(Offer offer, BallotEntry entry, Instant now) {
+        List<SaleNotice.EnteredItem> items = new ArrayList<>();
         for (int i = 0; i < entry.units().size(); i++) {
             var item = offer.items().get(i);
             int units = entry.units().get(i);
             if (units > 0) {
                 int packSize = packSizes.of(item.plan().productId());
                 items.add(
-                        new QueueEvent.EnteredItem(
+                        new SaleNotice.EnteredItem(
                                 item.wine(), units, packSize > 1 ? packSize : null));
             }
         }
         var terms = BallotTerms.of(offer);
-        return new QueueEvent.BallotEntered(
+        return new SaleNotice.BallotEntered(
                 offer.id(),
                 entry.customerId(),
                 ticketOf(now),
@@ -169,13 +169,13 @@ public class EnterBallotHandler {
 
     /// A withdrawal is mailed, too, so that the last mail about an entry says what the list must
     /// have.
-    public Optional<Refusal> withdraw(SaleId offer, CustomerId customer) {
+    public Optional<SaleRefusal> withdraw(SaleId offer, CustomerId customer) {
         var rules = lock(offer);
         var refusal = rules.whyClosed();
         if (refusal.isEmpty() && ballots.entryOf(offer, customer).isPresent()) {
             ballots.recordsOf(offer).withdraw(Set.of(customer));
             var notice =
-                    new QueueEvent.BallotEntryWithdrawn(
+                    new SaleNotice.BallotEntryWithdrawn(
                             offer,
                             customer,
                             ticketOf(rules.now()),
@@ -189,13 +189,13 @@ public class EnterBallotHandler {
     /// Excludes an entry, and tells its customer why while that can still be taken back.
     ///
     /// @param staff the name of the operator
-    public Optional<Refusal> exclude(
+    public Optional<SaleRefusal> exclude(
             SaleId offer, CustomerId customer, String reason, String staff) {
         var rules = lock(offer);
         var refusal = rules.whyNoExclusions();
         if (refusal.isEmpty() && ballots.exclude(offer, customer, reason, staff, rules.now())) {
             tell(
-                    new QueueEvent.BallotEntryExcluded(
+                    new SaleNotice.BallotEntryExcluded(
                             offer,
                             customer,
                             ticketOf(rules.now()),
@@ -208,12 +208,12 @@ public class EnterBallotHandler {
         return refusal;
     }
 
-    public Optional<Refusal> readmit(SaleId offer, CustomerId customer) {
+    public Optional<SaleRefusal> readmit(SaleId offer, CustomerId customer) {
         var rules = lock(offer);
         var refusal = rules.whyNoReadmissions();
         if (refusal.isEmpty() && ballots.readmit(offer, customer)) {
             tell(
-                    new QueueEvent.BallotEntryReadmitted(
+                    new SaleNotice.BallotEntryReadmitted(
                             offer,
                             customer,
                             ticketOf(rules.now()),
@@ -229,7 +229,7 @@ public class EnterBallotHandler {
         return ChronoUnit.MICROS.between(Instant.EPOCH, now);
     }
 
-    private void tell(QueueEvent notice, String fact) {
+    private void tell(SaleNotice notice, String fact) {
         outbox.add(List.of(SaleChanges.outgoing(notice)));
         log.atInfo()
                 .addKeyValue("saleId", notice.saleId())

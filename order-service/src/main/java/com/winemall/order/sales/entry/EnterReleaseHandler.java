@@ -8,7 +8,7 @@ import com.winemall.firstcome.admission.AdmissionService;
 import com.winemall.firstcome.pool.Admission;
 import com.winemall.firstcome.pool.AdmissionResult;
 import com.winemall.firstcome.pool.Arrival;
-import com.winemall.firstcome.pool.Attempt;
+import com.winemall.firstcome.pool.AdmissionAttempt;
 import com.winemall.order.orders.Buyers;
 import com.winemall.order.orders.PackSizes;
 import com.winemall.order.sales.core.Sale;
@@ -57,7 +57,7 @@ public class EnterReleaseHandler {
     /// Decides about entries of one release together, in their order.
     ///
     /// @return one for each entry; empty if its customer is not eligible
-    public List<Optional<Attempt>> handleAll(SaleId release, List<EnterSale> entries) {
+    public List<Optional<AdmissionAttempt>> handleAll(SaleId release, List<EnterSale> entries) {
         var isForPool = forPool(entries);
         var arrivals = entries.stream().filter(isForPool).map(this::arrival).toList();
         var attempts = admissions.attempt(release.value(), arrivals).iterator();
@@ -65,7 +65,7 @@ public class EnterReleaseHandler {
                 .map(entry ->
                         isForPool.test(entry)
                                 ? Optional.of(told(entry, attempts.next()))
-                                : refuse(entry).<Attempt>map(Attempt.Decided::new))
+                                : refuse(entry).<AdmissionAttempt>map(AdmissionAttempt.Decided::new))
                 .toList();
     }
 
@@ -88,9 +88,9 @@ public class EnterReleaseHandler {
         return entry.offer().items().stream()
                 .filter(it ->
                         it.status() != SaleStatus.OPEN
-                                && entry.quantityOf(it) > it.waves().perCustomer(entry.standing()))
+                                && entry.quantityOf(it) > it.waves().perCustomer(entry.eligibility()))
                 .findFirst()
-                .map(it -> new AdmissionResult.TooMany(it.waves().perCustomer(entry.standing())));
+                .map(it -> new AdmissionResult.TooMany(it.waves().perCustomer(entry.eligibility())));
     }
 
     private static boolean isAccountAdmitted(EnterSale entry) {
@@ -131,9 +131,9 @@ public class EnterReleaseHandler {
                                 : new AdmissionResult.NotOpen()));
     }
 
-    private Attempt told(EnterSale entry, Attempt attempt) {
-        return attempt instanceof Attempt.Decided(var answer)
-                ? new Attempt.Decided(told(entry, answer))
+    private AdmissionAttempt told(EnterSale entry, AdmissionAttempt attempt) {
+        return attempt instanceof AdmissionAttempt.Decided(var answer)
+                ? new AdmissionAttempt.Decided(told(entry, answer))
                 : attempt;
     }
 
@@ -166,7 +166,7 @@ public class EnterReleaseHandler {
                 item.item().position(),
                 entry.quantityOf(item),
                 minimum > 0 ? packSizes.of(item.plan().productId()) : 1,
-                item.waves().of(entry.standing()));
+                item.waves().of(entry.eligibility()));
     }
 
     /// Returns the answer for the customer, and publishes it for the history of entries.

@@ -4,7 +4,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.SaleId;
 import com.winemall.order.sales.core.Offer;
 import com.winemall.order.sales.core.Sale;
-import com.winemall.order.sales.core.Standing;
+import com.winemall.order.sales.core.Eligibility;
 import com.winemall.tokens.AccountPeriod;
 import java.time.Instant;
 import java.util.Map;
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A customer's request for units of an offer.
 ///
-/// @param standing decides about the tier, if the release has any
+/// @param eligibility decides about the tier, if the release has any
 /// @param period the account can enter only releases that open within this period
 /// @param confirmedAt when the account's e-mail address was confirmed; null if the token does not
 ///   say
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 public record EnterSale(
         Offer offer,
         CustomerId customerId,
-        Standing standing,
+        Eligibility eligibility,
         AccountPeriod period,
         @Nullable Instant confirmedAt,
         @Nullable String mailbox,

@@ -6,7 +6,7 @@ import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderBatch;
 import com.winemall.order.orders.core.OrderStatus;
 import com.winemall.order.orders.core.placement.OrderOrigin;
-import com.winemall.order.sales.Wishes;
+import com.winemall.order.sales.AllocationRequests;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -23,11 +23,11 @@ import org.springframework.stereotype.Component;
 class OrderEntries implements OrderBatchListener {
 
     private final Admissions admissions;
-    private final Wishes wishes;
+    private final AllocationRequests requests;
 
-    OrderEntries(Admissions admissions, Wishes wishes) {
+    OrderEntries(Admissions admissions, AllocationRequests requests) {
         this.admissions = admissions;
-        this.wishes = wishes;
+        this.requests = requests;
     }
 
     @Override
@@ -42,11 +42,11 @@ class OrderEntries implements OrderBatchListener {
         release(undone, order -> order.status() != OrderStatus.TIMEOUT, "cancelled");
         var notGranted =
                 undone.stream()
-                        .filter(order -> order.origin() == OrderOrigin.WISH && order.wasRefused())
+                        .filter(order -> order.origin() == OrderOrigin.ALLOCATION_REQUEST && order.wasRefused())
                         .map(Order::id)
                         .toList();
         if (!notGranted.isEmpty()) {
-            wishes.reopen(notGranted);
+            requests.reopen(notGranted);
         }
     }
 

@@ -6,12 +6,12 @@ import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.order.EntryDecided;
-import com.winemall.contracts.order.QueueEvent.QueueClosed;
-import com.winemall.contracts.order.QueueEvent.QueueJoined;
+import com.winemall.contracts.order.SaleNotice.WaitlistClosed;
+import com.winemall.contracts.order.SaleNotice.WaitlistJoined;
 import com.winemall.firstcome.pool.Admission;
 import com.winemall.firstcome.pool.ItemKey;
 import com.winemall.firstcome.pool.PoolOwner;
-import com.winemall.firstcome.pool.QueuePosition;
+import com.winemall.firstcome.pool.WaitlistPosition;
 import com.winemall.order.live.CustomerUpdate;
 import com.winemall.order.live.Frame;
 import com.winemall.order.live.LiveBroadcast;
@@ -110,7 +110,7 @@ class ReleaseAdmissions implements PoolOwner {
                         .toList());
         // Only customers from the queue are notified. The others were admitted at once, and got the
         // result in the HTTP response.
-        var served = admissions.stream().filter(Admission::fromQueue).toList();
+        var served = admissions.stream().filter(Admission::fromWaitlist).toList();
         tell(served, "ADMITTED", now);
         AfterCommit.run(
                 () -> served.forEach(admission -> results.publish(admission(admission, now))));
@@ -121,8 +121,8 @@ class ReleaseAdmissions implements PoolOwner {
         var admission = lines.getFirst();
         var release = releaseOf(admission.itemKey());
         var terms =
-                admission.fromQueue()
-                        ? release.terms(OrderOrigin.QUEUE, WhenOutOfStock.RESERVE)
+                admission.fromWaitlist()
+                        ? release.terms(OrderOrigin.WAITLIST, WhenOutOfStock.BACKORDER)
                         : release.terms(OrderOrigin.ADMISSION, WhenOutOfStock.CANCEL);
         return Order.ofSale(
                 new OrderId(admission.reference()),
@@ -165,7 +165,7 @@ class ReleaseAdmissions implements PoolOwner {
 
     /// A customer who joins several queues at once gets one mail, about the best position.
     @Override
-    public void joined(List<QueuePosition> people) {
+    public void joined(List<WaitlistPosition> people) {
         var now = clock.instant();
         var best =
                 people.stream()
@@ -174,13 +174,13 @@ class ReleaseAdmissions implements PoolOwner {
                                         it -> List.of(it.poolId(), it.person()),
                                         it -> it,
                                         BinaryOperator.minBy(
-                                                Comparator.comparingLong(QueuePosition::position)),
+                                                Comparator.comparingLong(WaitlistPosition::position)),
                                         LinkedHashMap::new));
         outbox.addAfterRush(
                 best.values().stream()
                         .map(it ->
                                 SaleChanges.outgoing(
-                                        new QueueJoined(
+                                        new WaitlistJoined(
                                                 new SaleId(it.poolId()),
                                                 new CustomerId(it.person()),
                                                 it.ticket(),
@@ -224,10 +224,10 @@ class ReleaseAdmissions implements PoolOwner {
     }
 
     /// One mail covers all queues that end together, and then names no wine.
-    private QueueClosed closed(List<Admission> places, Instant now) {
+    private WaitlistClosed closed(List<Admission> places, Instant now) {
         var first = places.getFirst();
         var release = releaseOf(first.itemKey());
-        return new QueueClosed(
+        return new WaitlistClosed(
                 new SaleId(first.poolId()),
                 new CustomerId(first.person()),
                 first.ticket(),
@@ -249,7 +249,7 @@ class ReleaseAdmissions implements PoolOwner {
     }
 
     @Override
-    public void moved(List<QueuePosition> head, Instant at) {
+    public void moved(List<WaitlistPosition> head, Instant at) {
         broadcast.announce(
                 head.stream()
                         .filter(it -> hasOneWine(it.poolId()))

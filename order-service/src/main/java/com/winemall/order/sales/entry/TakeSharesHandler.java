@@ -4,7 +4,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.SaleId;
 import com.winemall.order.sales.SaleChanges;
 import com.winemall.order.sales.Sales;
-import com.winemall.order.sales.core.Placing;
+import com.winemall.order.sales.core.AllocationOrderResult;
 import com.winemall.starter.database.commit.CommitOwner;
 import com.winemall.starter.database.commit.GroupCommit;
 import com.winemall.starter.database.commit.Linger;
@@ -36,7 +36,7 @@ public class TakeSharesHandler implements CommitOwner {
     private final SaleChanges changes;
     private final Sales sales;
     private final Clock clock;
-    private final GroupCommit<List<EnterSale>, List<Placing>> commits;
+    private final GroupCommit<List<EnterSale>, List<AllocationOrderResult>> commits;
 
     TakeSharesHandler(
             SaleChanges changes, Sales sales, Clock clock, TransactionOperations transaction) {
@@ -56,27 +56,27 @@ public class TakeSharesHandler implements CommitOwner {
     /// Waits for the commit, and returns one result for each entry.
     ///
     /// @throws GroupCommit.Overloaded if too many are waiting; nothing was changed
-    public List<Placing> handleAll(List<EnterSale> entries) {
+    public List<AllocationOrderResult> handleAll(List<EnterSale> entries) {
         return commits.commit(entries);
     }
 
     /// Allocations are locked in the order of their ids, to avoid deadlocks.
-    private List<List<Placing>> takeAll(List<List<EnterSale>> requests) {
-        Map<SaleId, Iterator<Placing>> results = new HashMap<>();
+    private List<List<AllocationOrderResult>> takeAll(List<List<EnterSale>> requests) {
+        Map<SaleId, Iterator<AllocationOrderResult>> results = new HashMap<>();
         requests.stream()
                 .flatMap(List::stream)
                 .collect(
                         Collectors.groupingBy(
                                 entry -> entry.sale().id(), TreeMap::new, Collectors.toList()))
                 .forEach((id, entries) -> results.put(id, take(id, entries).iterator()));
-        Function<EnterSale, Placing> next =
+        Function<EnterSale, AllocationOrderResult> next =
                 entry -> Objects.requireNonNull(results.get(entry.sale().id())).next();
         return requests.stream().map(entries -> entries.stream().map(next).toList()).toList();
     }
 
     /// Only customers with a share or an order cause a lock, so that others cannot make staff or
     /// the timer wait.
-    private List<Placing> take(SaleId id, List<EnterSale> entries) {
+    private List<AllocationOrderResult> take(SaleId id, List<EnterSale> entries) {
         var customers = entries.stream().map(EnterSale::customerId).collect(Collectors.toSet());
         Set<CustomerId> listed = new HashSet<>();
         for (var item : entries.getFirst().offer().items()) {
@@ -101,9 +101,9 @@ public class TakeSharesHandler implements CommitOwner {
                 .orElseGet(() -> refuseAll(entries));
     }
 
-    private List<Placing> refuseAll(List<EnterSale> entries) {
+    private List<AllocationOrderResult> refuseAll(List<EnterSale> entries) {
         var refusal = entries.getFirst().offer().refusalWithoutShare(clock.instant());
-        return Collections.nCopies(entries.size(), new Placing.Refused(refusal));
+        return Collections.nCopies(entries.size(), new AllocationOrderResult.Refused(refusal));
     }
 
     @Override

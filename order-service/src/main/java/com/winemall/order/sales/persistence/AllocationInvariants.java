@@ -48,7 +48,7 @@ class AllocationInvariants {
     }
 
     @Bean
-    Invariant noCustomerHasMoreThanShareAndWish() {
+    Invariant noCustomerHasMoreThanShareAndRequest() {
         return new Invariant(
                 AuditRule.ALLOCATION_WITHIN_SHARES,
                 DRAWN

@@ -3,15 +3,16 @@ package com.winemall.order.sales.persistence;
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTable.column;
 
+import com.winemall.order.orders.WireNames;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.SaleId;
 import com.winemall.order.orders.Buyers;
 import com.winemall.order.orders.core.OrderStatus;
 import com.winemall.order.sales.Allocations;
-import com.winemall.order.sales.core.Draw;
-import com.winemall.order.sales.core.Holdings;
-import com.winemall.order.sales.core.LogEntry;
+import com.winemall.order.sales.core.AllocationOrder;
+import com.winemall.order.sales.core.AllocationBalances;
+import com.winemall.order.sales.core.AllocationLogEntry;
 import com.winemall.order.sales.core.SaleEffects;
 import com.winemall.order.sales.core.Share;
 import com.winemall.starter.database.jdbc.SqlTable;
@@ -53,10 +54,10 @@ class JdbcAllocations implements Allocations {
         this.buyers = buyers;
     }
 
-    Holdings holdings(SaleId id) {
+    AllocationBalances holdings(SaleId id) {
         var shares = jdbc.sql(SHARES).param("id", id.value()).query(JdbcAllocations::share).list();
         var former = buyers.whoLeft(shares.stream().map(Share::customerId).toList());
-        return new Holdings(
+        return new AllocationBalances(
                 shares.stream()
                         .map(it -> former.contains(it.customerId()) ? it.ofFormerCustomer() : it)
                         .toList(),
@@ -66,8 +67,8 @@ class JdbcAllocations implements Allocations {
                         .list());
     }
 
-    Holdings holdingsOf(SaleId id, Set<CustomerId> customers) {
-        return new Holdings(
+    AllocationBalances holdingsOf(SaleId id, Set<CustomerId> customers) {
+        return new AllocationBalances(
                 forEach(id, customers, SHARES + "and customer_id = customer", "")
                         .query(JdbcAllocations::share)
                         .list(),
@@ -129,25 +130,25 @@ class JdbcAllocations implements Allocations {
                         column("customer_id", "uuid", Share::customerId),
                         column("position", "integer", Share::position),
                         column("quantity", "integer", Share::quantity),
-                        column("wished", "integer", Share::wished),
+                        column("wished", "integer", Share::requested),
                         column("declined", "boolean", Share::declined),
                         column("removed", "boolean", Share::removed)));
     }
 
     /// A sequence gives the entries their order.
-    private static SqlTable<LogEntry> logOf(SaleId id) {
+    private static SqlTable<AllocationLogEntry> logOf(SaleId id) {
         return new SqlTable<>(
                 "allocation_log",
                 "allocation_id, number",
                 List.of(
                         column("allocation_id", "uuid", _ -> id),
-                        column("at", "timestamptz", LogEntry::at),
-                        column("action", "text", LogEntry::action),
-                        column("customer_id", "uuid", LogEntry::customerId),
-                        column("quantity", "integer", LogEntry::quantity),
-                        column("order_id", "uuid", LogEntry::orderId),
-                        column("request_key", "text", LogEntry::requestKey),
-                        column("staff", "text", LogEntry::staff)));
+                        column("at", "timestamptz", AllocationLogEntry::at),
+                        column("action", "text", AllocationLogEntry::action),
+                        column("customer_id", "uuid", AllocationLogEntry::customerId),
+                        column("quantity", "integer", AllocationLogEntry::quantity),
+                        column("order_id", "uuid", AllocationLogEntry::orderId),
+                        column("request_key", "text", AllocationLogEntry::requestKey),
+                        column("staff", "text", AllocationLogEntry::staff)));
     }
 
     @Override
@@ -192,7 +193,7 @@ class JdbcAllocations implements Allocations {
                 .param("id", id.value())
                 .param("offset", offset)
                 .param("size", size)
-                .query(new SimplePropertyRowMapper<>(LoggedAction.class))
+                .query(new SimplePropertyRowMapper<>(LoggedAction.class, WireNames.CONVERSIONS))
                 .list();
     }
 
@@ -215,16 +216,16 @@ class JdbcAllocations implements Allocations {
                 false);
     }
 
-    private static Draw draw(ResultSet row, int number) throws SQLException {
-        return new Draw(
-                LogEntry.Action.valueOf(row.getString("action")),
+    private static AllocationOrder draw(ResultSet row, int number) throws SQLException {
+        return new AllocationOrder(
+                AllocationLogEntry.Action.of(row.getString("action")),
                 customer(row),
                 new OrderId(row.getObject("order_id", UUID.class)),
                 row.getInt("ordered"),
                 row.getInt("quantity"),
                 row.getString("request_key"),
-                Draw.State.of(
-                        OrderStatus.valueOf(row.getString("status")),
+                AllocationOrder.State.of(
+                        OrderStatus.of(row.getString("status")),
                         row.getBoolean("has_units"),
                         row.getBoolean("has_written_off")));
     }

@@ -346,7 +346,7 @@ record JdbcBallotRecords(SaleId offer, JdbcClient jdbc, Lotteries lotteries, Buy
     private static WonOrder wonOrder(ResultSet row) throws SQLException {
         var reason = row.getString("reason");
         return new WonOrder(
-                OrderStatus.valueOf(row.getString("status")),
+                OrderStatus.of(row.getString("status")),
                 reason == null ? null : CancelReason.valueOf(reason),
                 instant(row, "placed_at"),
                 instant(row, "updated_at"),

@@ -4,10 +4,10 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.SaleId;
 import com.winemall.order.sales.core.BallotRecords;
-import com.winemall.order.sales.core.Holdings;
+import com.winemall.order.sales.core.AllocationBalances;
 import com.winemall.order.sales.core.SaleRecords;
 import com.winemall.order.sales.core.SaleStatus;
-import com.winemall.order.sales.core.Wish;
+import com.winemall.order.sales.core.AllocationRequest;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -20,7 +20,7 @@ record JdbcSaleRecords(
         SaleId id,
         JdbcClient jdbc,
         JdbcAllocations allocations,
-        JdbcWishes wishes,
+        JdbcAllocationRequests requests,
         BallotRecords ballot)
         implements SaleRecords {
 
@@ -34,12 +34,12 @@ record JdbcSaleRecords(
             """;
 
     @Override
-    public Holdings holdings() {
+    public AllocationBalances holdings() {
         return allocations.holdings(id);
     }
 
     @Override
-    public Holdings holdingsOf(CustomerId customer) {
+    public AllocationBalances holdingsOf(CustomerId customer) {
         return allocations.holdingsOf(id, Set.of(customer));
     }
 
@@ -99,7 +99,7 @@ record JdbcSaleRecords(
     }
 
     @Override
-    public boolean isTransferTarget() {
+    public boolean isTargetRelease() {
         return isTrue(
                 "select exists (select from sale where transfer_to = :id and status <> 'CLOSED')");
     }
@@ -180,8 +180,8 @@ record JdbcSaleRecords(
     }
 
     @Override
-    public List<Wish> lockNextWishes(int max) {
-        return wishes.lockNext(id, max);
+    public List<AllocationRequest> lockNextRequests(int max) {
+        return requests.lockNext(id, max);
     }
 
     private boolean isTrue(String query) {

@@ -13,7 +13,7 @@ import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.order.sales.Sales;
 import com.winemall.order.sales.core.BallotTerms;
-import com.winemall.order.sales.core.Holdings;
+import com.winemall.order.sales.core.AllocationBalances;
 import com.winemall.order.sales.core.Leftover;
 import com.winemall.order.sales.core.Offer;
 import com.winemall.order.sales.core.Safeguards;
@@ -74,7 +74,7 @@ class JdbcSales implements Sales {
                             column("starts_at", "timestamptz", it -> it.plan().startsAt()),
                             column("ends_at", "timestamptz", it -> it.plan().endsAt()),
                             column("per_customer", "integer", it -> it.plan().perCustomer()),
-                            column("waiting_line", "boolean", it -> it.plan().waitingLine()),
+                            column("waiting_line", "boolean", it -> it.plan().hasWaitlist()),
                             column(
                                     "arrivals_per_second",
                                     "integer",
@@ -166,14 +166,14 @@ class JdbcSales implements Sales {
 
     private final JdbcClient jdbc;
     private final JdbcAllocations allocations;
-    private final JdbcWishes wishes;
+    private final JdbcAllocationRequests requests;
     private final JdbcBallots ballots;
 
     JdbcSales(
-            JdbcClient jdbc, JdbcAllocations allocations, JdbcWishes wishes, JdbcBallots ballots) {
+            JdbcClient jdbc, JdbcAllocations allocations, JdbcAllocationRequests requests, JdbcBallots ballots) {
         this.jdbc = jdbc;
         this.allocations = allocations;
-        this.wishes = wishes;
+        this.requests = requests;
         this.ballots = ballots;
     }
 
@@ -190,7 +190,7 @@ class JdbcSales implements Sales {
     @Override
     public void store(SaleId id, SaleEffects effects) {
         allocations.store(id, effects);
-        wishes.storeDecided(effects.wishes());
+        requests.storeDecided(effects.requests());
     }
 
     /// The first row stands for its offer, so the others are locked only after it. The second
@@ -250,7 +250,7 @@ class JdbcSales implements Sales {
     }
 
     @Override
-    public Holdings holdingsOf(SaleId id, Set<CustomerId> customers) {
+    public AllocationBalances holdingsOf(SaleId id, Set<CustomerId> customers) {
         return allocations.holdingsOf(id, customers);
     }
 
@@ -295,7 +295,7 @@ class JdbcSales implements Sales {
 
     @Override
     public SaleRecords recordsOf(SaleId id) {
-        return new JdbcSaleRecords(id, jdbc, allocations, wishes, ballots.recordsOf(id));
+        return new JdbcSaleRecords(id, jdbc, allocations, requests, ballots.recordsOf(id));
     }
 
     @Override
@@ -400,11 +400,11 @@ class JdbcSales implements Sales {
     }
 
     private static Leftover leftover(ResultSet row) throws SQLException {
-        var transferTo = row.getObject("transfer_to", UUID.class);
+        var targetRelease = row.getObject("transfer_to", UUID.class);
         return new Leftover(
                 Leftover.Destination.valueOf(row.getString("leftover")),
-                transferTo == null ? null : new SaleId(row.getObject("transfer_offer", UUID.class)),
-                transferTo == null ? null : new SaleId(transferTo));
+                targetRelease == null ? null : new SaleId(row.getObject("transfer_offer", UUID.class)),
+                targetRelease == null ? null : new SaleId(targetRelease));
     }
 
     private static Sale sale(ResultSet row, int number) throws SQLException {

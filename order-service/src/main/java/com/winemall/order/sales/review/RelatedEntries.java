@@ -49,13 +49,13 @@ class RelatedEntries {
         var cards = cardsOf(customers);
         for (var row : batch) {
             int member = relations.add(row.entrant());
-            relations.note(member, Trait.MAILBOX, row.mailbox());
+            relations.note(member, MatchAttribute.MAILBOX, row.mailbox());
             for (var address : addresses.getOrDefault(row.entrant().id(), List.of())) {
-                relations.note(member, Trait.PHONE, Trait.phoneOf(ballot, address));
-                relations.note(member, Trait.ADDRESS, Trait.addressOf(ballot, address));
+                relations.note(member, MatchAttribute.PHONE, MatchAttribute.phoneOf(ballot, address));
+                relations.note(member, MatchAttribute.ADDRESS, MatchAttribute.addressOf(ballot, address));
             }
             for (var card : cards.getOrDefault(row.entrant().id(), List.of())) {
-                relations.note(member, Trait.CARD, card.hash());
+                relations.note(member, MatchAttribute.CARD, card.hash());
             }
         }
     }

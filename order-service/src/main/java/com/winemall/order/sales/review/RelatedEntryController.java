@@ -92,7 +92,7 @@ class RelatedEntryController {
     record RelatedEntry(
             int group,
             int groupSize,
-            Set<Trait> shared,
+            Set<MatchAttribute> shared,
             CustomerId customerId,
             @Nullable String name,
             @Nullable String email,

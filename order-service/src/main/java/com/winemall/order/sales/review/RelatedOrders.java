@@ -11,7 +11,7 @@ import java.util.Set;
 /// Orders that are connected by what they share, directly or through other orders.
 ///
 /// @param shared by at least two of them
-record RelatedOrders(Set<Trait> shared, List<Reviews.Row> rows) {
+record RelatedOrders(Set<MatchAttribute> shared, List<Reviews.Row> rows) {
 
     /// Groups the related orders. A group with only one customer is left out, unless one of its
     /// orders is still on hold. That happens if the order's address was changed after it was put on

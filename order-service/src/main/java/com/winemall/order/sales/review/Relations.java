@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class Relations<T> {
 
     private final List<T> members = new ArrayList<>();
-    private final Map<Trait, Values> values = new EnumMap<>(Trait.class);
+    private final Map<MatchAttribute, Values> values = new EnumMap<>(MatchAttribute.class);
 
     /// Returns the number by which [#note] knows the member.
     int add(T member) {
@@ -29,8 +29,8 @@ final class Relations<T> {
 
     /// A member may have several values of one trait.
     ///
-    /// @param hash from [Trait]; null if the member has no such value
-    void note(int member, Trait trait, @Nullable String hash) {
+    /// @param hash from [MatchAttribute]; null if the member has no such value
+    void note(int member, MatchAttribute trait, @Nullable String hash) {
         if (hash != null) {
             var noted =
                     values.computeIfAbsent(
@@ -46,7 +46,7 @@ final class Relations<T> {
     /// @param isListedAlone whether a member that shares nothing is a group of its own
     List<Group<T>> groups(Predicate<T> isListedAlone) {
         var parents = IntStream.range(0, members.size()).toArray();
-        Map<Trait, boolean[]> sharing = new EnumMap<>(Trait.class);
+        Map<MatchAttribute, boolean[]> sharing = new EnumMap<>(MatchAttribute.class);
         values.forEach((trait, noted) -> sharing.put(trait, unite(noted, parents)));
         Map<Integer, Group<T>> groups = new TreeMap<>();
         for (int member = 0; member < parents.length; member++) {
@@ -55,7 +55,7 @@ final class Relations<T> {
                 var group =
                         groups.computeIfAbsent(
                                 root(member, parents),
-                                _ -> new Group<>(EnumSet.noneOf(Trait.class), new ArrayList<>()));
+                                _ -> new Group<>(EnumSet.noneOf(MatchAttribute.class), new ArrayList<>()));
                 group.shared().addAll(shared);
                 group.members().add(members.get(member));
             }
@@ -63,7 +63,7 @@ final class Relations<T> {
         return List.copyOf(groups.values());
     }
 
-    private static List<Trait> sharedBy(int member, Map<Trait, boolean[]> sharing) {
+    private static List<MatchAttribute> sharedBy(int member, Map<MatchAttribute, boolean[]> sharing) {
         return sharing.entrySet().stream()
                 .filter(it -> it.getValue()[member])
                 .map(Map.Entry::getKey)
@@ -106,5 +106,5 @@ final class Relations<T> {
     private record Values(LongStream.Builder hashes, IntStream.Builder owners) {}
 
     /// @param shared by at least two of the members
-    record Group<T>(Set<Trait> shared, List<T> members) {}
+    record Group<T>(Set<MatchAttribute> shared, List<T> members) {}
 }

@@ -135,7 +135,7 @@ class ReviewController {
                 .log("order cleared");
     }
 
-    record ReviewGroup(Set<Trait> shared, List<ReviewedOrder> orders) {}
+    record ReviewGroup(Set<MatchAttribute> shared, List<ReviewedOrder> orders) {}
 
     /// @param email absent if the account was deleted; the name is then absent, too
     /// @param address absent unless the order is for delivery

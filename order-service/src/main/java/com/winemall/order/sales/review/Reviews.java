@@ -86,7 +86,7 @@ class Reviews implements OrderBatchListener, PayerListener, RetentionPolicyProvi
                 .param("order", order.id().value())
                 .param("event", eventOf(order).value())
                 .param("customer", order.customerId().value())
-                .param("mailbox", Trait.hash(eventOf(order), mailbox))
+                .param("mailbox", MatchAttribute.hash(eventOf(order), mailbox))
                 .param("now", utc(clock.instant()))
                 .update();
     }
@@ -123,10 +123,10 @@ class Reviews implements OrderBatchListener, PayerListener, RetentionPolicyProvi
                 .param("orders", texts(orders, Order::id))
                 .param("events", texts(orders, Order::saleId))
                 .param("customers", texts(orders, Order::customerId))
-                .param("phones", texts(orders, it -> Trait.phoneOf(eventOf(it), addressOf(it))))
+                .param("phones", texts(orders, it -> MatchAttribute.phoneOf(eventOf(it), addressOf(it))))
                 .param(
                         "addresses",
-                        texts(orders, it -> Trait.addressOf(eventOf(it), addressOf(it))))
+                        texts(orders, it -> MatchAttribute.addressOf(eventOf(it), addressOf(it))))
                 .param(
                         "paid",
                         booleans(orders, it -> isPaid(it.status()) || it.awaitsOfflinePayment()))
@@ -176,7 +176,7 @@ class Reviews implements OrderBatchListener, PayerListener, RetentionPolicyProvi
         jdbc.sql(
                         "update order_review set card = :card, card_is_known = true where order_id = :order")
                 .param("order", due.orderId().value())
-                .param("card", fingerprint == null ? null : Trait.cardOf(fingerprint))
+                .param("card", fingerprint == null ? null : MatchAttribute.cardOf(fingerprint))
                 .update();
     }
 
@@ -226,8 +226,8 @@ class Reviews implements OrderBatchListener, PayerListener, RetentionPolicyProvi
                         """)
                 .param("event", event.value())
                 .query((row, _) -> {
-                    Map<Trait, String> traits = new EnumMap<>(Trait.class);
-                    for (var trait : Trait.values()) {
+                    Map<MatchAttribute, String> traits = new EnumMap<>(MatchAttribute.class);
+                    for (var trait : MatchAttribute.values()) {
                         var value = row.getString(trait.name());
                         if (value != null) {
                             traits.put(trait, value);
@@ -250,5 +250,5 @@ class Reviews implements OrderBatchListener, PayerListener, RetentionPolicyProvi
 
     /// @param traits hashes, which can only be compared
     /// @param clearedBy the name of a member of staff
-    record Row(OrderId orderId, Map<Trait, String> traits, @Nullable String clearedBy) {}
+    record Row(OrderId orderId, Map<MatchAttribute, String> traits, @Nullable String clearedBy) {}
 }

@@ -61,7 +61,7 @@ record BallotForm(
             return;
         }
         NewSale.require(
-                !plan.waitingLine()
+                !plan.hasWaitlist()
                         && plan.arrivalsPerSecond() == null
                         && plan.tiers().isEmpty()
                         && plan.safeguards().lotteryWindow() == null,

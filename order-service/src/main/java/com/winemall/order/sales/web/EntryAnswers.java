@@ -6,7 +6,7 @@ import com.winemall.firstcome.pool.AdmissionResult;
 import com.winemall.firstcome.pool.Lot;
 import com.winemall.firstcome.proof.AdmissionReceipts;
 import com.winemall.order.sales.core.Offer;
-import com.winemall.order.sales.core.Standing;
+import com.winemall.order.sales.core.Eligibility;
 import com.winemall.order.sales.web.EntryView.EntryItem;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
@@ -32,7 +32,7 @@ class EntryAnswers {
     }
 
     /// @throws ProblemException if the entry was refused
-    ResponseEntity<EntryView> of(Offer offer, AdmissionResult answer, Standing standing) {
+    ResponseEntity<EntryView> of(Offer offer, AdmissionResult answer, Eligibility eligibility) {
         var release = offer.first();
         return switch (answer) {
             case AdmissionResult.Admitted it ->
@@ -54,14 +54,14 @@ class EntryAnswers {
                                     .formatted(
                                             offer.itemAt(admission.item())
                                                     .waves()
-                                                    .perCustomer(standing)),
+                                                    .perCustomer(eligibility)),
                             Map.of("orderId", admission.reference()));
             case AdmissionResult.SoldOut _ ->
                     throw new ProblemException(
                             SaleProblem.SOLD_OUT,
                             "Unpaid units become available again; try again later");
             case AdmissionResult.NotOpen _ -> {
-                var opensAt = release.waves().opensTo(standing);
+                var opensAt = release.waves().opensTo(eligibility);
                 throw new ProblemException(
                         SaleProblem.EVENT_NOT_OPEN,
                         "The event opens to you at " + opensAt,

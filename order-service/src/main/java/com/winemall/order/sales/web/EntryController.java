@@ -39,17 +39,17 @@ class EntryController {
 
     private final SaleEntries entries;
     private final KnownSales known;
-    private final RequestsByKind requests;
+    private final ActionsByKind actions;
     private final Idempotency idempotency;
 
     EntryController(
             SaleEntries entries,
             KnownSales known,
-            RequestsByKind requests,
+            ActionsByKind actions,
             Idempotency idempotency) {
         this.entries = entries;
         this.known = known;
-        this.requests = requests;
+        this.actions = actions;
         this.idempotency = idempotency;
     }
 
@@ -193,9 +193,9 @@ class EntryController {
             @RequestParam(required = false) @Nullable UUID productId) {
         var sale = KnownSales.itemOf(known.offer(id), productId);
         if (productId == null) {
-            requests.of(sale).leave(sale, caller);
+            actions.of(sale).leave(sale, caller);
         } else {
-            requests.of(sale).leaveItem(sale, caller);
+            actions.of(sale).leaveItem(sale, caller);
         }
     }
 
@@ -229,7 +229,7 @@ class EntryController {
             @RequestParam(defaultValue = "false") boolean optional) {
         var sale = known.get(id);
         try {
-            return ResponseEntity.ok(requests.of(sale).entryOf(sale, caller));
+            return ResponseEntity.ok(actions.of(sale).entryOf(sale, caller));
         } catch (ProblemException e) {
             // Browsers log each 404 as an error.
             if (optional && e.problem().equals(SaleProblem.ENTRY_NOT_FOUND)) {

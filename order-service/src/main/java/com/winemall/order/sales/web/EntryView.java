@@ -2,7 +2,7 @@ package com.winemall.order.sales.web;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
-import com.winemall.order.sales.core.Draw;
+import com.winemall.order.sales.core.AllocationOrder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -105,7 +105,7 @@ record EntryView(
 
     /// Shows an order of an allocation. It has no number and no receipt, because the order of
     /// arrival does not matter in an allocation.
-    static EntryView of(Draw draw) {
+    static EntryView of(AllocationOrder draw) {
         return new EntryView(
                 Outcome.ADMITTED,
                 draw.orderId(),

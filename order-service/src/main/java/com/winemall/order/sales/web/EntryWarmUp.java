@@ -8,7 +8,7 @@ import com.winemall.order.sales.Sales;
 import com.winemall.order.sales.core.Offer;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.core.SaleStatus;
-import com.winemall.order.sales.core.Standing;
+import com.winemall.order.sales.core.Eligibility;
 import com.winemall.starter.IdGenerator;
 import com.winemall.tokens.Grade;
 import java.time.Clock;
@@ -96,7 +96,7 @@ public class EntryWarmUp {
                 answers.of(
                                 new Offer(List.of(release)),
                                 admitted,
-                                new Standing(Grade.STANDARD, Set.of()))
+                                new Eligibility(Grade.STANDARD, Set.of()))
                         .getBody());
         json.writeValueAsString(EntryAnswers.notReady().document("/"));
         log.atInfo()

@@ -31,10 +31,10 @@ import org.springframework.web.bind.annotation.RestController;
 class ExclusionController {
 
     private final KnownSales known;
-    private final BallotRequests requests;
+    private final BallotActions requests;
     private final EnterBallotHandler entries;
 
-    ExclusionController(KnownSales known, BallotRequests requests, EnterBallotHandler entries) {
+    ExclusionController(KnownSales known, BallotActions requests, EnterBallotHandler entries) {
         this.known = known;
         this.requests = requests;
         this.entries = entries;

@@ -86,17 +86,17 @@ public class KnownSales {
     /// @param path of the leftover in the request's body
     /// @return the leftover with the item of the release that sells this wine
     public Leftover requireValid(Leftover leftover, SalePlan plan, String path) {
-        var transferTo = leftover.releaseId();
-        if ((leftover.to() == Leftover.Destination.RELEASE) != (transferTo != null)) {
+        var targetRelease = leftover.releaseId();
+        if ((leftover.to() == Leftover.Destination.RELEASE) != (targetRelease != null)) {
             throw ProblemException.invalid(path + "releaseId", "is for RELEASE, which requires it");
         }
-        if (transferTo == null) {
+        if (targetRelease == null) {
             return leftover;
         }
-        return sales.findOffer(transferTo)
+        return sales.findOffer(targetRelease)
                 .flatMap(it -> it.item(plan.productId()))
                 .filter(it -> it.isRelease() && !it.status().isOver())
-                .map(it -> new Leftover(leftover.to(), transferTo, it.id()))
+                .map(it -> new Leftover(leftover.to(), targetRelease, it.id()))
                 .orElseThrow(() ->
                         ProblemException.invalid(
                                 path + "releaseId",

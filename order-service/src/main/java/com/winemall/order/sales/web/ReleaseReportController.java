@@ -1,7 +1,7 @@
 package com.winemall.order.sales.web;
 
 import com.winemall.contracts.SaleId;
-import com.winemall.firstcome.admission.Statistics;
+import com.winemall.firstcome.admission.StatisticsRecorder;
 import com.winemall.firstcome.postgres.Lots;
 import com.winemall.firstcome.proof.AdmissionLog;
 import com.winemall.firstcome.proof.AdmissionReceipts;
@@ -45,22 +45,22 @@ import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBo
 @RequestMapping("/api/events")
 class ReleaseReportController {
 
-    private final BallotRequests entrants;
+    private final BallotActions entrants;
     private final PublishedBallots ballots;
     private final Lots lots;
     private final KnownSales known;
-    private final Statistics statistics;
+    private final StatisticsRecorder statistics;
     private final PoolAudits audits;
     private final AdmissionLog admissions;
     private final AdmissionReceipts receipts;
     private final EntryHistory history;
 
     ReleaseReportController(
-            BallotRequests entrants,
+            BallotActions entrants,
             PublishedBallots ballots,
             Lots lots,
             KnownSales known,
-            Statistics statistics,
+            StatisticsRecorder statistics,
             PoolAudits audits,
             AdmissionLog admissions,
             AdmissionReceipts receipts,

@@ -97,7 +97,7 @@ class SaleCancellationController {
         var offer = known.storedOffer(id);
         var items =
                 productId == null ? offer.items() : List.of(KnownSales.itemOf(offer, productId));
-        var last = productId == null ? offer.calledOffLast() : items;
+        var last = productId == null ? offer.cancelledLast() : items;
         var cancellation = last.isEmpty() ? null : last.getFirst().cancellation();
         if (cancellation == null) {
             throw new ProblemException(

@@ -3,11 +3,11 @@ package com.winemall.order.sales.web;
 import com.winemall.contracts.SaleId;
 import com.winemall.firstcome.batches.BatchedEntry;
 import com.winemall.firstcome.batches.EntryApi;
-import com.winemall.firstcome.pool.Attempt;
+import com.winemall.firstcome.pool.AdmissionAttempt;
 import com.winemall.order.sales.StaffDecisions;
 import com.winemall.order.sales.core.Offer;
 import com.winemall.order.sales.core.SalePlan;
-import com.winemall.order.sales.core.Standing;
+import com.winemall.order.sales.core.Eligibility;
 import com.winemall.order.sales.entry.EnterReleaseHandler;
 import com.winemall.order.sales.entry.EnterSale;
 import com.winemall.order.sales.web.EntryController.NewEntry;
@@ -33,8 +33,8 @@ import tools.jackson.databind.json.JsonMapper;
 @Component
 class SaleEntries implements EntryApi<EnterSale> {
 
-    private final BallotRequests ballots;
-    private final AllocationRequests allocations;
+    private final BallotActions ballots;
+    private final AllocationActions allocations;
     private final JsonMapper json;
     private final EnterReleaseHandler entering;
     private final KnownSales known;
@@ -46,8 +46,8 @@ class SaleEntries implements EntryApi<EnterSale> {
     private final StaffDecisions decisions;
 
     SaleEntries(
-            BallotRequests ballots,
-            AllocationRequests allocations,
+            BallotActions ballots,
+            AllocationActions allocations,
             JsonMapper json,
             EnterReleaseHandler entering,
             KnownSales known,
@@ -124,7 +124,7 @@ class SaleEntries implements EntryApi<EnterSale> {
         return new EnterSale(
                 offer,
                 caller.id(),
-                new Standing(caller.grade(), caller.groups()),
+                new Eligibility(caller.grade(), caller.groups()),
                 caller.period(),
                 caller.confirmedAt(),
                 caller.mailbox(),
@@ -186,15 +186,15 @@ class SaleEntries implements EntryApi<EnterSale> {
     }
 
     /// @param attempt null if the customer is not eligible
-    private Decision decision(EnterSale entry, @Nullable Attempt attempt) {
+    private Decision decision(EnterSale entry, @Nullable AdmissionAttempt attempt) {
         return switch (attempt) {
             case null ->
                     new Decision.Answer(() -> {
                         throw ineligible();
                     });
-            case Attempt.Again(var after, var waitsFor) -> new Decision.Again(after, waitsFor);
-            case Attempt.Decided(var result) ->
-                    new Decision.Answer(() -> answers.of(entry.offer(), result, entry.standing()));
+            case AdmissionAttempt.Again(var after, var waitsFor) -> new Decision.Again(after, waitsFor);
+            case AdmissionAttempt.Decided(var result) ->
+                    new Decision.Answer(() -> answers.of(entry.offer(), result, entry.eligibility()));
         };
     }
 

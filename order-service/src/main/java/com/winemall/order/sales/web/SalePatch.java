@@ -100,7 +100,7 @@ record SalePatch(
                 Objects.requireNonNullElse(startsAt, plan.startsAt()),
                 Objects.requireNonNullElse(endsAt, plan.endsAt()),
                 Objects.requireNonNullElse(perCustomer, plan.perCustomer()),
-                Objects.requireNonNullElse(waitingLine, plan.waitingLine()),
+                Objects.requireNonNullElse(waitingLine, plan.hasWaitlist()),
                 arrivalsPerSecond == null
                         ? plan.arrivalsPerSecond()
                         : arrivalsPerSecond.orElse(null),

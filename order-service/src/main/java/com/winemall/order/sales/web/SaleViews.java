@@ -5,10 +5,10 @@ import com.winemall.firstcome.postgres.Lotteries;
 import com.winemall.firstcome.upkeep.Pools;
 import com.winemall.order.sales.Allocations;
 import com.winemall.order.sales.RunSaleHandler.Outcome;
-import com.winemall.order.sales.core.Draw;
+import com.winemall.order.sales.core.AllocationOrder;
 import com.winemall.order.sales.core.Offer;
-import com.winemall.order.sales.core.Placing;
-import com.winemall.order.sales.core.Refusal;
+import com.winemall.order.sales.core.AllocationOrderResult;
+import com.winemall.order.sales.core.SaleRefusal;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.core.SaleStatus;
 import com.winemall.settings.CurrentSettings;
@@ -125,16 +125,16 @@ public class SaleViews {
     }
 
     /// @throws ProblemException if no order was placed
-    public Draw placed(Sale sale, Placing placing) {
+    public AllocationOrder placed(Sale sale, AllocationOrderResult placing) {
         return switch (placing) {
-            case Placing.Placed(var draw) -> draw;
-            case Placing.Refused(var why) -> throw problem(sale, why);
+            case AllocationOrderResult.Placed(var draw) -> draw;
+            case AllocationOrderResult.Refused(var why) -> throw problem(sale, why);
         };
     }
 
-    public ProblemException problem(Sale sale, Refusal refusal) {
+    public ProblemException problem(Sale sale, SaleRefusal refusal) {
         return switch (refusal) {
-            case Refusal.WrongStatus(var what) -> {
+            case SaleRefusal.WrongStatus(var what) -> {
                 var status = of(sale).status();
                 yield new ProblemException(
                         SaleProblem.WRONG_STATUS,
@@ -147,33 +147,33 @@ public class SaleViews {
                                         "allocationStatus",
                                         AllocationStatus.of(sale)));
             }
-            case Refusal.HasCustomers _ ->
+            case SaleRefusal.HasCustomers _ ->
                     new ProblemException(
                             SaleProblem.EVENT_HAS_CUSTOMERS, "Close it or call it off instead");
-            case Refusal.StillOpen _ ->
+            case SaleRefusal.StillOpen _ ->
                     new ProblemException(
                             SaleProblem.EVENT_STILL_OPEN, "Close it, and try again in a moment");
-            case Refusal.IsTransferTarget _ ->
+            case SaleRefusal.IsTargetRelease _ ->
                     new ProblemException(
                             SaleProblem.EVENT_IS_HEIR,
                             "Choose another leftover for the allocation first");
-            case Refusal.NotOpen(var startsAt) ->
+            case SaleRefusal.NotOpen(var startsAt) ->
                     new ProblemException(
                             SaleProblem.EVENT_NOT_OPEN,
                             "The offers have not been sent yet",
                             Map.of("startsAt", startsAt));
-            case Refusal.Ended(var endsAt) ->
+            case SaleRefusal.Ended(var endsAt) ->
                     new ProblemException(
                             SaleProblem.EVENT_CLOSED, "The time to decide ended at " + endsAt);
-            case Refusal.NoShare _ ->
+            case SaleRefusal.NoShare _ ->
                     new ProblemException(
                             SaleProblem.INELIGIBLE, "You have no share in this allocation");
-            case Refusal.TakenBefore(var orderId) ->
+            case SaleRefusal.TakenBefore(var orderId) ->
                     new ProblemException(
                             SaleProblem.ALREADY_ENTERED,
                             "You have taken your whole share, or have an unpaid order of it",
                             Map.of("orderId", orderId));
-            case Refusal.MoreThanTheShare(var wine, var left) ->
+            case SaleRefusal.MoreThanTheShare(var wine, var left) ->
                     ProblemException.invalid(
                             "quantity",
                             "must be at most "
@@ -181,33 +181,33 @@ public class SaleViews {
                                     + (wine.equals(sale.plan().productId())
                                             ? ""
                                             : " for the wine " + wine));
-            case Refusal.FewerThanTheMinimum(var bottles) -> SaleProblem.belowMinimum(bottles);
-            case Refusal.NotBackYet _ ->
+            case SaleRefusal.FewerThanTheMinimum(var bottles) -> SaleProblem.belowMinimum(bottles);
+            case SaleRefusal.NotBackYet _ ->
                     new ProblemException(
                             CommonProblem.SERVICE_UNAVAILABLE,
                             "Your last order is still being cancelled; try again in a moment");
-            case Refusal.KeyReused _ ->
+            case SaleRefusal.KeyReused _ ->
                     new ProblemException(
                             CommonProblem.IDEMPOTENCY_KEY_REUSED,
                             "Use a new key for another request");
-            case Refusal.TooFewUnits(var wanted, var available) ->
+            case SaleRefusal.TooFewUnits(var wanted, var available) ->
                     new ProblemException(
                             OVER_ALLOCATED,
                             "This needs %d units, and %d are available"
                                     .formatted(wanted, available),
                             Map.of("available", available, "productId", sale.plan().productId()));
-            case Refusal.LessThanPromised(var promised) ->
+            case SaleRefusal.LessThanPromised(var promised) ->
                     new ProblemException(
                             SaleProblem.UNITS_PROMISED,
                             "The sale has promised %d units. Cancel orders or lower shares first"
                                     .formatted(promised),
                             Map.of("promised", promised));
-            case Refusal.AgainstEntrants(var term, var what) ->
+            case SaleRefusal.AgainstEntrants(var term, var what) ->
                     new ProblemException(SaleProblem.TERMS_PROMISED, what, Map.of("term", term));
-            case Refusal.HasDecided _ -> SaleProblem.hasDecided();
-            case Refusal.LessThanTaken(_, var taken) ->
+            case SaleRefusal.HasDecided _ -> SaleProblem.hasDecided();
+            case SaleRefusal.LessThanTaken(_, var taken) ->
                     ProblemException.invalid("quantity", "must be at least " + taken);
-            case Refusal.WishGranted _ ->
+            case SaleRefusal.RequestGranted _ ->
                     new ProblemException(SaleProblem.WISH_GRANTED, "Cancel the order instead");
         };
     }

@@ -115,7 +115,7 @@ class LockedOrderTest {
     void a_queued_order_shows_each_new_position() {
         var it = anOrder();
 
-        assertThat(it.after(awaiting(2, 7)).order.status()).isEqualTo(OrderStatus.RESERVED);
+        assertThat(it.after(awaiting(2, 7)).order.status()).isEqualTo(OrderStatus.BACKORDERED);
         assertThat(it.after(awaiting(3, 1)).order.position()).isEqualTo(1);
         assertThat(it.after(completed(4, 0, 0)).order.position()).isNull();
     }
@@ -141,18 +141,18 @@ class LockedOrderTest {
 
     @Test
     void an_order_counts_as_refused_only_if_it_ended_by_itself_before_it_could_be_paid() {
-        assertThat(aWish().after(canceled(2, CancelReason.STOCK_OUT)).order.wasRefused()).isTrue();
-        assertThat(aWish().accepted().cancelled().order.wasRefused()).isFalse();
-        assertThat(aWish().cancelled().order.wasRefused()).isFalse();
+        assertThat(aGrantedRequest().after(canceled(2, CancelReason.STOCK_OUT)).order.wasRefused()).isTrue();
+        assertThat(aGrantedRequest().accepted().cancelled().order.wasRefused()).isFalse();
+        assertThat(aGrantedRequest().cancelled().order.wasRefused()).isFalse();
         assertThat(anOrder().order.wasRefused()).isFalse();
     }
 
     @Test
     void a_customer_who_may_be_away_gets_longer_to_pay() {
-        var wish = placed(aWish());
+        var request = placed(aGrantedRequest());
 
-        assertThat(wish.lines()).containsExactly(new OrderLine(ALMAVIVA, 2, 30_000L));
-        assertThat(List.of(wish, placed(anOrderOfAnEvent(WhenOutOfStock.RESERVE))))
+        assertThat(request.lines()).containsExactly(new OrderLine(ALMAVIVA, 2, 30_000L));
+        assertThat(List.of(request, placed(anOrderOfAnEvent(WhenOutOfStock.BACKORDER))))
                 .allMatch(it -> it.paymentWindow().equals(TIMES_TO_PAY.reservationWindow()));
         assertThat(List.of(placed(anOrder()), placed(anOrderOfAnEvent(WhenOutOfStock.CANCEL))))
                 .allMatch(it -> it.paymentWindow().equals(TIMES_TO_PAY.paymentWindow()));
@@ -299,7 +299,7 @@ class LockedOrderTest {
     @Test
     void an_order_keeps_the_first_terms_that_its_customer_accepted() {
         var stored =
-                aWish().accepted()
+                aGrantedRequest().accepted()
                         .then(it -> {
                             it.acceptTerms("2026-01");
                             it.acceptTerms("2026-02");
@@ -312,13 +312,13 @@ class LockedOrderTest {
         return anOrder().paid().then(it -> it.fulfilment().ready(null, "012345"));
     }
 
-    private static StoredOrder aWish() {
+    private static StoredOrder aGrantedRequest() {
         return new StoredOrder(
                 Order.ofSale(
                         ID,
                         CUSTOMER,
                         List.of(LineItem.agreed(ALMAVIVA, 2, 30_000)),
-                        new Placement.Terms(OrderOrigin.WISH, WhenOutOfStock.CANCEL, null, null, 0),
+                        new Placement.Terms(OrderOrigin.ALLOCATION_REQUEST, WhenOutOfStock.CANCEL, null, null, 0),
                         TIMES,
                         NOON));
     }

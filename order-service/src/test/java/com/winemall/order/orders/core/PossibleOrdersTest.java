@@ -122,7 +122,7 @@ class PossibleOrdersTest {
                                 anOrder(),
                                 anOrder(TO_ADDRESS),
                                 anOrder(Fulfilment.pickup(STORE.id())),
-                                anOrderOfAnEvent(WhenOutOfStock.RESERVE),
+                                anOrderOfAnEvent(WhenOutOfStock.BACKORDER),
                                 onTrial,
                                 payingBy(PaymentMethod.AT_PICKUP, Fulfilment.pickup(STORE.id())),
                                 payingBy(PaymentMethod.TRANSFER, TO_ADDRESS)));

@@ -193,8 +193,8 @@ public final class StoredOrder {
                         CUSTOMER,
                         List.of(LineItem.ordered(ALMAVIVA, 2, null)),
                         new Placement.Terms(
-                                whenOutOfStock == WhenOutOfStock.RESERVE
-                                        ? OrderOrigin.QUEUE
+                                whenOutOfStock == WhenOutOfStock.BACKORDER
+                                        ? OrderOrigin.WAITLIST
                                         : OrderOrigin.ADMISSION,
                                 whenOutOfStock,
                                 new SaleId(new UUID(0, 5)),

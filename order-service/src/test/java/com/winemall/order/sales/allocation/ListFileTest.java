@@ -8,7 +8,7 @@ import com.winemall.order.sales.allocation.ListFile.Row;
 import com.winemall.spreadsheets.ColumnChoice;
 import com.winemall.spreadsheets.ColumnMapping;
 import com.winemall.spreadsheets.ImportField;
-import com.winemall.spreadsheets.Sheets;
+import com.winemall.spreadsheets.SpreadsheetReader;
 import com.winemall.starter.web.ProblemException;
 import java.nio.charset.Charset;
 import java.util.List;
@@ -127,7 +127,7 @@ class ListFileTest {
                                 ImportField.optional("quantity2", "Chablis")));
         return file
                 .rows(
-                        Sheets.read(list.getBytes(UTF_8)),
+                        SpreadsheetReader.read(list.getBytes(UTF_8)),
                         table -> ColumnMapping.read(file.layout(), table, ColumnChoice.NONE))
                 .stream()
                 .map(Row::quantities)
@@ -140,7 +140,7 @@ class ListFileTest {
 
     private static List<Row> read(byte[] file) {
         return ListFile.OF_ONE_WINE.rows(
-                Sheets.read(file),
+                SpreadsheetReader.read(file),
                 table ->
                         ColumnMapping.read(
                                 ListFile.OF_ONE_WINE.layout(), table, ColumnChoice.NONE));

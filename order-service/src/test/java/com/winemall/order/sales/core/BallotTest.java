@@ -14,8 +14,8 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
-import com.winemall.contracts.order.QueueEvent;
-import com.winemall.contracts.order.QueueEvent.BallotWinReduced;
+import com.winemall.contracts.order.SaleNotice;
+import com.winemall.contracts.order.SaleNotice.BallotWinReduced;
 import com.winemall.contracts.reply.AllotmentReply;
 import com.winemall.firstcome.pool.Lottery;
 import com.winemall.order.orders.core.Order;
@@ -52,8 +52,8 @@ class BallotTest {
     private final StoredSale records = StoredSale.planned(SaleKind.RELEASE);
     private final StoredBallot tables = records.ballot();
     private final List<Order> orders = new ArrayList<>();
-    private final List<QueueEvent> notices = new ArrayList<>();
-    private final List<QueueEvent> announcements = new ArrayList<>();
+    private final List<SaleNotice> notices = new ArrayList<>();
+    private final List<SaleNotice> announcements = new ArrayList<>();
     private final List<CustomerId> people =
             IntStream.range(0, 6)
                     .mapToObj(i -> new CustomerId(new UUID(3, i)))
@@ -87,7 +87,7 @@ class BallotTest {
         assertThat(tables.of(ID)).extracting(BallotLot::place).containsExactly(1, 2, 3, 4, 5);
         assertThat(tables.of(ID)).extracting(BallotLot::won).containsExactly(2, 0, 1, 1, 0);
         assertThat(notices)
-                .extracting(QueueEvent::customerId)
+                .extracting(SaleNotice::customerId)
                 .containsExactlyInAnyOrder(people.get(1), people.get(4));
         assertThat(orders).extracting(Order::origin).containsOnly(OrderOrigin.BALLOT);
     }
@@ -326,7 +326,7 @@ class BallotTest {
                         people.stream()
                                 .limit(5)
                                 .map(it ->
-                                        new QueueEvent.BallotListed(
+                                        new SaleNotice.BallotListed(
                                                 ID,
                                                 it,
                                                 0,
@@ -413,7 +413,7 @@ class BallotTest {
 
         assertThat(tables.of(ID)).extracting(BallotLot::won).containsExactly(1, 3, 2);
         assertThat(ordered()).containsExactly("0:[1]", "1:[2]");
-        assertThat(writeOff(1)).contains(new Refusal.LessThanPromised(3));
+        assertThat(writeOff(1)).contains(new SaleRefusal.LessThanPromised(3));
         lapse(0);
         assertThat(writeOff(1)).isEmpty();
     }
@@ -465,7 +465,7 @@ class BallotTest {
         assertThat(notices)
                 .usingRecursiveFieldByFieldElementComparatorIgnoringFields("at")
                 .containsExactly(
-                        new QueueEvent.BallotLost(
+                        new SaleNotice.BallotLost(
                                 ID, people.getFirst(), 0, "Rare", END, true, DRAW, TITLE));
     }
 
@@ -595,23 +595,23 @@ class BallotTest {
     @Test
     void an_entry_keeps_to_the_limit_and_to_a_minimum_that_can_be_met() {
         plan(5, 1);
-        assertThat(whyNot(1, 3, 1)).contains(new Refusal.NotOpen(NOON));
+        assertThat(whyNot(1, 3, 1)).contains(new SaleRefusal.NotOpen(NOON));
         allot();
 
         assertThat(whyNot(1, 3, 1)).isEmpty();
         assertThat(whyNot(2, 2, 0)).isEmpty();
-        assertThat(whyNot(1, 4, 0)).contains(new Refusal.MoreThanTheShare(WINE, 3));
-        assertThat(whyNot(1, 2, 3)).contains(new Refusal.FewerThanTheMinimum(4));
+        assertThat(whyNot(1, 4, 0)).contains(new SaleRefusal.MoreThanTheShare(WINE, 3));
+        assertThat(whyNot(1, 2, 3)).contains(new SaleRefusal.FewerThanTheMinimum(4));
 
         then(it -> it.rules().cancel(ID, "Corked."));
         assertThat(whyNot(1, 0, 1)).isEmpty();
-        assertThat(whyNot(1, 3, 1)).contains(new Refusal.Ended(NOON));
+        assertThat(whyNot(1, 3, 1)).contains(new SaleRefusal.Ended(NOON));
     }
 
     @Test
     void nothing_changes_after_its_time_or_once_the_list_is_being_written() {
         open(5);
-        assertThat(rulesAt(ENTRIES_END).whyClosed()).contains(new Refusal.Ended(ENTRIES_END));
+        assertThat(rulesAt(ENTRIES_END).whyClosed()).contains(new SaleRefusal.Ended(ENTRIES_END));
         assertThat(rulesAt(ENTRIES_END).whyNoReadmissions()).isEmpty();
         assertThat(rulesAt(CLOSING).whyNoReadmissions()).isPresent();
 
@@ -722,7 +722,7 @@ class BallotTest {
                         new BallotWinReduced(ID, people.get(0), 1, "Rare", true, END, DRAW, TITLE),
                         new BallotWinReduced(ID, people.get(1), 1, "Rare", false, END, DRAW, TITLE),
                         new BallotWinReduced(ID, people.get(2), 1, "Rare", false, END, DRAW, TITLE),
-                        new QueueEvent.BallotLost(
+                        new SaleNotice.BallotLost(
                                 ID, people.get(3), 0, "Rare", END, false, DRAW, TITLE));
     }
 
@@ -749,7 +749,7 @@ class BallotTest {
 
     /// Returns the term because of which the plan is refused.
     private String worsenedBy(SalePlan next) {
-        return ((Refusal.AgainstEntrants) replan(next).orElseThrow()).term();
+        return ((SaleRefusal.AgainstEntrants) replan(next).orElseThrow()).term();
     }
 
     /// A person can ask for three units of each wine, and has to ask for four bottles.
@@ -913,19 +913,19 @@ class BallotTest {
         return new BallotEntryRules(offer, tables.progress(), time);
     }
 
-    private Optional<Refusal> whyNot(int packSize, Integer... units) {
+    private Optional<SaleRefusal> whyNot(int packSize, Integer... units) {
         return rulesAt(records.now).whyNot(List.of(units), _ -> packSize);
     }
 
-    private Optional<Refusal> writeOff(int units) {
+    private Optional<SaleRefusal> writeOff(int units) {
         return change(it -> it.first().planning().writeOff(units, "Dropped"));
     }
 
-    private Optional<Refusal> replan(SalePlan next) {
+    private Optional<SaleRefusal> replan(SalePlan next) {
         return change(it -> it.first().planning().replan(next));
     }
 
-    private Optional<Refusal> command(Function<OfferRules, Optional<Refusal>> rule) {
+    private Optional<SaleRefusal> command(Function<OfferRules, Optional<SaleRefusal>> rule) {
         return change(it -> rule.apply(it.rules()));
     }
 
@@ -948,7 +948,7 @@ class BallotTest {
         offer = locked.current();
         orders.addAll(locked.first().effects.placedOrders());
         for (var notice : locked.first().effects.notices()) {
-            (notice instanceof QueueEvent.BallotListed ? announcements : notices).add(notice);
+            (notice instanceof SaleNotice.BallotListed ? announcements : notices).add(notice);
         }
         return result;
     }

@@ -15,7 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CommandId;
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.order.QueueEvent;
+import com.winemall.contracts.order.SaleNotice;
 import com.winemall.contracts.product.AllotmentCommand.AllotStock;
 import com.winemall.contracts.product.AllotmentCommand.EarmarkStock;
 import com.winemall.contracts.product.AllotmentCommand.ReduceAllotment;
@@ -134,7 +134,7 @@ class LockedSaleTest {
     void an_open_sale_grows_when_product_service_has_the_units(SaleKind kind) {
         var stored = open(kind);
 
-        assertThat(stored.<Optional<Refusal>>change(it -> it.planning().replan(plan(8)))).isEmpty();
+        assertThat(stored.<Optional<SaleRefusal>>change(it -> it.planning().replan(plan(8)))).isEmpty();
         assertThat(stored.sale.plan().quantity()).isEqualTo(5);
         assertThat(stored.sale.awaitsUnits()).isTrue();
         var asked = stored.last(AllotStock.class);
@@ -160,10 +160,10 @@ class LockedSaleTest {
     void an_open_sale_shrinks_at_once_to_what_is_promised_and_no_further(SaleKind kind) {
         var stored = open(kind).promising(3);
 
-        assertThat(stored.<Optional<Refusal>>change(it -> it.planning().replan(plan(2))))
-                .contains(new Refusal.LessThanPromised(3));
-        assertThat(stored.<Optional<Refusal>>change(it -> it.planning().writeOff(3, "Dropped")))
-                .contains(new Refusal.LessThanPromised(3));
+        assertThat(stored.<Optional<SaleRefusal>>change(it -> it.planning().replan(plan(2))))
+                .contains(new SaleRefusal.LessThanPromised(3));
+        assertThat(stored.<Optional<SaleRefusal>>change(it -> it.planning().writeOff(3, "Dropped")))
+                .contains(new SaleRefusal.LessThanPromised(3));
         assertThat(stored.sale.plan().quantity()).isEqualTo(5);
         stored.then(it -> it.planning().replan(plan(4)))
                 .then(it -> it.planning().writeOff(1, "Dropped"));
@@ -243,11 +243,11 @@ class LockedSaleTest {
     }
 
     private static void assertRefused(
-            StoredSale stored, Function<LockedSale, Optional<Refusal>> rule) {
+            StoredSale stored, Function<LockedSale, Optional<SaleRefusal>> rule) {
         var before = stored.sale;
         var commands = List.copyOf(stored.commands);
 
-        assertThat(stored.change(rule)).containsInstanceOf(Refusal.WrongStatus.class);
+        assertThat(stored.change(rule)).containsInstanceOf(SaleRefusal.WrongStatus.class);
         assertThat(stored.sale).isEqualTo(before);
         assertThat(stored.commands).isEqualTo(commands);
     }
@@ -277,7 +277,7 @@ class LockedSaleTest {
         stored.tick().tick().tick().tick();
 
         assertThat(stored.cancellable).isEmpty();
-        assertThat(stored.notices).extracting(QueueEvent::customerId).containsExactly(KIM, LEE);
+        assertThat(stored.notices).extracting(SaleNotice::customerId).containsExactly(KIM, LEE);
         assertThat(stored.sale.cancellation())
                 .as("while an order is being paid")
                 .matches(it -> it != null && !it.isFinished());
@@ -310,14 +310,14 @@ class LockedSaleTest {
         var stored = planned(kind);
 
         stored.participants.add(KIM);
-        assertThat(stored.<Optional<Refusal>>change(it -> it.cancelling().delete(STAFF)))
-                .contains(new Refusal.HasCustomers());
+        assertThat(stored.<Optional<SaleRefusal>>change(it -> it.cancelling().delete(STAFF)))
+                .contains(new SaleRefusal.HasCustomers());
         stored.participants.clear();
-        stored.isTransferTarget = true;
-        assertThat(stored.<Optional<Refusal>>change(it -> it.cancelling().delete(STAFF)))
-                .contains(new Refusal.IsTransferTarget());
-        stored.isTransferTarget = false;
-        assertThat(stored.<Optional<Refusal>>change(it -> it.cancelling().delete(STAFF))).isEmpty();
+        stored.isTargetRelease = true;
+        assertThat(stored.<Optional<SaleRefusal>>change(it -> it.cancelling().delete(STAFF)))
+                .contains(new SaleRefusal.IsTargetRelease());
+        stored.isTargetRelease = false;
+        assertThat(stored.<Optional<SaleRefusal>>change(it -> it.cancelling().delete(STAFF))).isEmpty();
 
         assertThat(stored.sale.deletedAt()).isEqualTo(stored.now);
         assertThat(stored.sale.status()).isEqualTo(SaleStatus.RETURNING);

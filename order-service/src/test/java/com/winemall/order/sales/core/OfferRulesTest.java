@@ -13,7 +13,7 @@ import static com.winemall.order.sales.core.StoredSale.STAFF;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.ProductId;
-import com.winemall.contracts.order.QueueEvent;
+import com.winemall.contracts.order.SaleNotice;
 import com.winemall.contracts.product.AllotmentCommand.AllotStock;
 import com.winemall.contracts.reply.AllotmentReply.StockAllotted;
 import java.util.LinkedHashMap;
@@ -51,11 +51,11 @@ class OfferRulesTest {
     @Test
     void a_wine_that_is_to_get_the_rest_of_an_allocation_stays() {
         plan(SaleKind.RELEASE, RED, WHITE);
-        stored.isTransferTarget = true;
+        stored.isTargetRelease = true;
 
-        assertThat(replan(SWEET, WHITE)).contains(new Refusal.IsTransferTarget());
-        assertThat(offer.rules().delete(STAFF)).contains(new Refusal.IsTransferTarget());
-        assertThat(replan(RED)).contains(new Refusal.IsTransferTarget());
+        assertThat(replan(SWEET, WHITE)).contains(new SaleRefusal.IsTargetRelease());
+        assertThat(offer.rules().delete(STAFF)).contains(new SaleRefusal.IsTargetRelease());
+        assertThat(replan(RED)).contains(new SaleRefusal.IsTargetRelease());
     }
 
     @Test
@@ -66,7 +66,7 @@ class OfferRulesTest {
 
         assertThat(offer.items()).extracting(it -> it.plan).containsExactly(RED, WHITE);
         assertThat(offer.items()).extracting(it -> it.growsTo).containsExactly(null, 9);
-        assertThat(replan(RED)).containsInstanceOf(Refusal.WrongStatus.class);
+        assertThat(replan(RED)).containsInstanceOf(SaleRefusal.WrongStatus.class);
     }
 
     @Test
@@ -79,7 +79,7 @@ class OfferRulesTest {
         assertThat(offer.current().leading().status()).isEqualTo(OPEN);
         assertThat(offer.current().cancellationMessage()).isNull();
         assertThat(replan(RED.withQuantity(1), WHITE))
-                .containsInstanceOf(Refusal.WrongStatus.class);
+                .containsInstanceOf(SaleRefusal.WrongStatus.class);
         assertThat(replan(longer(RED), longer(WHITE))).isEmpty();
         assertThat(offer.first().plan).isEqualTo(longer(RED));
         offer.rules().close();
@@ -97,7 +97,7 @@ class OfferRulesTest {
         offer.rules().cancel(ID, "Corked.");
 
         assertThat(offer.items()).extracting(it -> it.status).containsExactly(CLOSING, RETURNING);
-        assertThat(offer.rules().open()).containsInstanceOf(Refusal.WrongStatus.class);
+        assertThat(offer.rules().open()).containsInstanceOf(SaleRefusal.WrongStatus.class);
     }
 
     @Test
@@ -114,7 +114,7 @@ class OfferRulesTest {
         assertThat(offer.items()).allMatch(it -> it.cancellation.isFinished());
         assertThat(offer.items().stream().flatMap(it -> it.effects.notices().stream()))
                 .containsExactly(
-                        new QueueEvent.SaleCalledOff(ID, KIM, 0, "Noon", "Corked.", NOON, null));
+                        new SaleNotice.SaleCancelled(ID, KIM, 0, "Noon", "Corked.", NOON, null));
     }
 
     @Test
@@ -136,13 +136,13 @@ class OfferRulesTest {
     @Test
     void a_wine_does_not_get_the_shares_of_the_first_one() {
         plan(SaleKind.ALLOCATION, RED, WHITE);
-        var list = new NewList(new LinkedHashMap<>(Map.of(KIM, List.of(3, 1))));
+        var list = new NewAllocationList(new LinkedHashMap<>(Map.of(KIM, List.of(3, 1))));
         assertThat(list.applyTo(offer, STAFF)).isEmpty();
 
-        assertThat(replan(WHITE, RED)).containsInstanceOf(Refusal.WrongStatus.class);
-        assertThat(replan(WHITE)).containsInstanceOf(Refusal.WrongStatus.class);
+        assertThat(replan(WHITE, RED)).containsInstanceOf(SaleRefusal.WrongStatus.class);
+        assertThat(replan(WHITE)).containsInstanceOf(SaleRefusal.WrongStatus.class);
 
-        assertThat(new NewList(new LinkedHashMap<>()).applyTo(offer, STAFF)).isEmpty();
+        assertThat(new NewAllocationList(new LinkedHashMap<>()).applyTo(offer, STAFF)).isEmpty();
         assertThat(replan(WHITE)).isEmpty();
     }
 
@@ -162,11 +162,11 @@ class OfferRulesTest {
     @Test
     void a_stranger_learns_of_having_no_share_only_after_the_offers_or_the_end() {
         plan(SaleKind.ALLOCATION, RED, WHITE);
-        assertThat(offer.current().refusalWithoutShare(NOON)).isEqualTo(new Refusal.NotOpen(NOON));
-        assertThat(offer.current().refusalWithoutShare(END)).isEqualTo(new Refusal.NoShare());
+        assertThat(offer.current().refusalWithoutShare(NOON)).isEqualTo(new SaleRefusal.NotOpen(NOON));
+        assertThat(offer.current().refusalWithoutShare(END)).isEqualTo(new SaleRefusal.NoShare());
 
         var open = new Offer(List.of(StoredSale.open(SaleKind.ALLOCATION).sale));
-        assertThat(open.refusalWithoutShare(NOON)).isEqualTo(new Refusal.NoShare());
+        assertThat(open.refusalWithoutShare(NOON)).isEqualTo(new SaleRefusal.NoShare());
     }
 
     @Test
@@ -185,16 +185,16 @@ class OfferRulesTest {
         open(SaleKind.RELEASE);
         stored.takenFromPool = 4;
 
-        assertThat(replan(RED, WHITE.withQuantity(3))).contains(new Refusal.LessThanPromised(4));
+        assertThat(replan(RED, WHITE.withQuantity(3))).contains(new SaleRefusal.LessThanPromised(4));
         assertThat(replan(RED.withQuantity(9), WHITE.pricedAt(1)))
-                .containsInstanceOf(Refusal.WrongStatus.class);
+                .containsInstanceOf(SaleRefusal.WrongStatus.class);
         assertThat(offer.first().growsTo).isNull();
     }
 
     @Test
     void the_only_wine_of_a_release_can_be_replaced_although_it_is_to_get_a_rest() {
         plan(SaleKind.RELEASE, RED);
-        stored.isTransferTarget = true;
+        stored.isTargetRelease = true;
 
         assertThat(replan(WHITE)).isEmpty();
     }
@@ -225,7 +225,7 @@ class OfferRulesTest {
         item.allotment().apply(new StockAllotted(asked, item.id, 5, PRICE, StoredSale.TITLE, null));
     }
 
-    private Optional<Refusal> replan(SalePlan... wines) {
+    private Optional<SaleRefusal> replan(SalePlan... wines) {
         return offer.rules().replan(List.of(wines), _ -> Leftover.FOR_SALE, STAFF);
     }
 

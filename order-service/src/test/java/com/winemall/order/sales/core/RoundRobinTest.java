@@ -8,10 +8,10 @@ class RoundRobinTest {
 
     @Test
     void each_wish_gets_a_unit_before_any_gets_another() {
-        int[] wished = {999, 1, 0, 3};
+        int[] requested = {999, 1, 0, 3};
 
-        assertThat(RoundRobin.deal(wished, 2)).containsExactly(1, 1, 0, 0);
-        assertThat(RoundRobin.deal(wished, 6)).containsExactly(3, 1, 0, 2);
-        assertThat(RoundRobin.deal(wished, 2_000)).containsExactly(wished);
+        assertThat(RoundRobin.deal(requested, 2)).containsExactly(1, 1, 0, 0);
+        assertThat(RoundRobin.deal(requested, 6)).containsExactly(3, 1, 0, 2);
+        assertThat(RoundRobin.deal(requested, 2_000)).containsExactly(requested);
     }
 }

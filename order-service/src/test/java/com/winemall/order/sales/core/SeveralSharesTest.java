@@ -12,10 +12,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
-import com.winemall.contracts.order.QueueEvent.AllocationEnding;
-import com.winemall.contracts.order.QueueEvent.AllocationOffered;
-import com.winemall.contracts.order.QueueEvent.AllocationWithdrawn;
-import com.winemall.contracts.order.QueueEvent.OfferedShare;
+import com.winemall.contracts.order.SaleNotice.AllocationEnding;
+import com.winemall.contracts.order.SaleNotice.AllocationOffered;
+import com.winemall.contracts.order.SaleNotice.AllocationWithdrawn;
+import com.winemall.contracts.order.SaleNotice.OfferedShare;
 import com.winemall.contracts.product.AllotmentCommand.AllotStock;
 import com.winemall.contracts.product.AllotmentCommand.EarmarkStock;
 import com.winemall.contracts.reply.AllotmentReply.StockAllotted;
@@ -84,7 +84,7 @@ class SeveralSharesTest {
         allot(RED);
 
         assertThat(early)
-                .isEqualTo(new Placing.Refused(new Refusal.MoreThanTheShare(wine(RED), 0)));
+                .isEqualTo(new AllocationOrderResult.Refused(new SaleRefusal.MoreThanTheShare(wine(RED), 0)));
         assertThat(red.notices)
                 .map(it -> ((AllocationOffered) it).shares().size())
                 .containsExactly(1, 1, 2, 2);
@@ -98,7 +98,7 @@ class SeveralSharesTest {
 
         assertThat(take(KIM, Map.of(RED, 1, WHITE, 2))).isEqualTo(placed);
         assertThat(take(KIM, Map.of(RED, 1)))
-                .isEqualTo(new Placing.Refused(new Refusal.KeyReused()));
+                .isEqualTo(new AllocationOrderResult.Refused(new SaleRefusal.KeyReused()));
         assertThat(red.orders)
                 .map(it -> it.lines())
                 .containsExactly(List.of(red.sale.line(1), white.sale.line(2)));
@@ -110,14 +110,14 @@ class SeveralSharesTest {
     void the_minimum_yields_to_a_small_share_and_to_a_wine_that_was_called_off() {
         open();
         assertThat(take(KIM, Map.of(WHITE, 2)))
-                .isEqualTo(new Placing.Refused(new Refusal.FewerThanTheMinimum(3)));
-        assertThat(take(LEE, Map.of(WHITE, 1))).isInstanceOf(Placing.Placed.class);
+                .isEqualTo(new AllocationOrderResult.Refused(new SaleRefusal.FewerThanTheMinimum(3)));
+        assertThat(take(LEE, Map.of(WHITE, 1))).isInstanceOf(AllocationOrderResult.Placed.class);
 
         change(offer -> offer.rules().cancel(RED, "Corked."));
 
         assertThat(take(KIM, Map.of(WHITE, 1)))
-                .isEqualTo(new Placing.Refused(new Refusal.FewerThanTheMinimum(2)));
-        assertThat(take(KIM, Map.of(WHITE, 2))).isInstanceOf(Placing.Placed.class);
+                .isEqualTo(new AllocationOrderResult.Refused(new SaleRefusal.FewerThanTheMinimum(2)));
+        assertThat(take(KIM, Map.of(WHITE, 2))).isInstanceOf(AllocationOrderResult.Placed.class);
     }
 
     @Test
@@ -125,11 +125,11 @@ class SeveralSharesTest {
         open();
         take(KIM, Map.of(RED, 1, WHITE, 2));
         List.of(red, white)
-                .forEach(it -> it.states.put(red.orders.getFirst().id(), Draw.State.PAID));
+                .forEach(it -> it.states.put(red.orders.getFirst().id(), AllocationOrder.State.PAID));
 
-        Placing second = changeShare(KIM, it -> it.take(Map.of(RED, 1), "second"));
+        AllocationOrderResult second = changeShare(KIM, it -> it.take(Map.of(RED, 1), "second"));
 
-        assertThat(second).isEqualTo(new Placing.Refused(new Refusal.FewerThanTheMinimum(3)));
+        assertThat(second).isEqualTo(new AllocationOrderResult.Refused(new SaleRefusal.FewerThanTheMinimum(3)));
     }
 
     @Test
@@ -149,7 +149,7 @@ class SeveralSharesTest {
         red.packSize = 3;
         open();
 
-        assertThat(take(KIM, Map.of(WHITE, 1))).isInstanceOf(Placing.Placed.class);
+        assertThat(take(KIM, Map.of(WHITE, 1))).isInstanceOf(AllocationOrderResult.Placed.class);
     }
 
     @Test
@@ -286,11 +286,11 @@ class SeveralSharesTest {
     }
 
     private void list(List<Integer> ofKim, List<Integer> ofLee) {
-        var list = new NewList(new TreeMap<>(Map.of(KIM, ofKim, LEE, ofLee)));
+        var list = new NewAllocationList(new TreeMap<>(Map.of(KIM, ofKim, LEE, ofLee)));
         change(offer -> list.applyTo(offer, STAFF));
     }
 
-    private Placing take(CustomerId customer, Map<SaleId, Integer> quantities) {
+    private AllocationOrderResult take(CustomerId customer, Map<SaleId, Integer> quantities) {
         return changeShare(customer, it -> it.take(quantities, "key"));
     }
 

@@ -5,7 +5,7 @@ import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
-import com.winemall.contracts.order.QueueEvent;
+import com.winemall.contracts.order.SaleNotice;
 import com.winemall.contracts.product.AllotmentCommand;
 import com.winemall.contracts.product.AllotmentCommand.AllotStock;
 import com.winemall.contracts.product.AllotmentCommand.EarmarkStock;
@@ -63,14 +63,14 @@ final class StoredSale implements SaleRecords, ReleasePools {
     int packSize = 1;
 
     final List<AllotmentCommand> commands = new ArrayList<>();
-    final List<QueueEvent> notices = new ArrayList<>();
+    final List<SaleNotice> notices = new ArrayList<>();
     final List<Order> orders = new ArrayList<>();
-    final List<LogEntry> log = new ArrayList<>();
+    final List<AllocationLogEntry> log = new ArrayList<>();
     final List<String> pool = new ArrayList<>();
     final Map<CustomerId, Share> shares = new LinkedHashMap<>();
 
     /// An order is UNPAID unless it is listed here.
-    final Map<OrderId, Draw.State> states = new HashMap<>();
+    final Map<OrderId, AllocationOrder.State> states = new HashMap<>();
 
     /// The order of a lot is unpaid and has all its units unless it is listed here.
     final Map<OrderId, WonOrder> wonOrders = new HashMap<>();
@@ -90,8 +90,8 @@ final class StoredSale implements SaleRecords, ReleasePools {
                                     0,
                                     lot.granted())));
 
-    final List<Wish> openWishes = new ArrayList<>();
-    final List<Wish> decidedWishes = new ArrayList<>();
+    final List<AllocationRequest> openRequests = new ArrayList<>();
+    final List<AllocationRequest> decidedRequests = new ArrayList<>();
     final List<CustomerId> participants = new ArrayList<>();
     final Set<OrderId> cancellable = new LinkedHashSet<>();
     SaleStatus transferTarget = SaleStatus.OPEN;
@@ -101,7 +101,7 @@ final class StoredSale implements SaleRecords, ReleasePools {
     Duration timeToPay = Duration.ofDays(1);
     int openOrders;
     int takenFromPool;
-    boolean isTransferTarget;
+    boolean isTargetRelease;
     boolean hasUndecidedOrders;
     boolean hasWaitingCustomers;
     boolean isPoolClosed;
@@ -219,10 +219,10 @@ final class StoredSale implements SaleRecords, ReleasePools {
         return sale.isRelease() ? then(locked -> locked.closing().admissionsStored()).tick() : this;
     }
 
-    Optional<Refusal> list(Map<CustomerId, Integer> rows) {
-        var list = new NewList(new TreeMap<>());
+    Optional<SaleRefusal> list(Map<CustomerId, Integer> rows) {
+        var list = new NewAllocationList(new TreeMap<>());
         rows.forEach((customer, units) -> list.rows().put(customer, List.of(units)));
-        return change(it -> list.applyTo(it.offer, STAFF)).map(NewList.RefusedColumn::why);
+        return change(it -> list.applyTo(it.offer, STAFF)).map(NewAllocationList.RefusedColumn::why);
     }
 
     StoredSale then(Consumer<LockedSale> rule) {
@@ -274,38 +274,38 @@ final class StoredSale implements SaleRecords, ReleasePools {
         shares.putAll(effects.shares());
         shares.keySet().removeAll(effects.unlisted());
         cancellable.removeAll(effects.cancelledOrders());
-        decidedWishes.addAll(effects.wishes());
-        effects.wishes().forEach(wish -> openWishes.removeIf(it -> it.id().equals(wish.id())));
+        decidedRequests.addAll(effects.requests());
+        effects.requests().forEach(request -> openRequests.removeIf(it -> it.id().equals(request.id())));
     }
 
     @Override
-    public Holdings holdings() {
+    public AllocationBalances holdings() {
         return holdings(_ -> true);
     }
 
     @Override
-    public Holdings holdingsOf(CustomerId customer) {
+    public AllocationBalances holdingsOf(CustomerId customer) {
         return holdings(customer::equals);
     }
 
-    private Holdings holdings(Predicate<CustomerId> which) {
-        List<Draw> draws = new ArrayList<>();
+    private AllocationBalances holdings(Predicate<CustomerId> which) {
+        List<AllocationOrder> draws = new ArrayList<>();
         for (var entry : log) {
             if (entry.orderId() != null
                     && entry.customerId() != null
                     && which.test(entry.customerId())) {
                 draws.add(
-                        new Draw(
+                        new AllocationOrder(
                                 entry.action(),
                                 entry.customerId(),
                                 entry.orderId(),
                                 entry.quantity(),
                                 entry.quantity(),
                                 entry.requestKey(),
-                                states.getOrDefault(entry.orderId(), Draw.State.UNPAID)));
+                                states.getOrDefault(entry.orderId(), AllocationOrder.State.UNPAID)));
             }
         }
-        return new Holdings(
+        return new AllocationBalances(
                 shares.values().stream().filter(it -> which.test(it.customerId())).toList(), draws);
     }
 
@@ -333,8 +333,8 @@ final class StoredSale implements SaleRecords, ReleasePools {
     }
 
     @Override
-    public boolean isTransferTarget() {
-        return isTransferTarget;
+    public boolean isTargetRelease() {
+        return isTargetRelease;
     }
 
     @Override
@@ -363,8 +363,8 @@ final class StoredSale implements SaleRecords, ReleasePools {
     }
 
     @Override
-    public List<Wish> lockNextWishes(int max) {
-        return openWishes.stream().limit(max).toList();
+    public List<AllocationRequest> lockNextRequests(int max) {
+        return openRequests.stream().limit(max).toList();
     }
 
     @Override

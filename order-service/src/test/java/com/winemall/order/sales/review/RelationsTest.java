@@ -12,31 +12,31 @@ class RelationsTest {
 
     @Test
     void a_member_joins_two_groups_that_share_nothing_with_each_other() {
-        relations.note(relations.add("Kim"), Trait.PHONE, hash(1));
-        relations.note(relations.add("Lee"), Trait.CARD, hash(2));
+        relations.note(relations.add("Kim"), MatchAttribute.PHONE, hash(1));
+        relations.note(relations.add("Lee"), MatchAttribute.CARD, hash(2));
         int park = relations.add("Park");
-        relations.note(park, Trait.PHONE, hash(1));
-        relations.note(park, Trait.CARD, hash(2));
-        relations.note(park, Trait.ADDRESS, hash(3));
+        relations.note(park, MatchAttribute.PHONE, hash(1));
+        relations.note(park, MatchAttribute.CARD, hash(2));
+        relations.note(park, MatchAttribute.ADDRESS, hash(3));
 
         assertThat(relations.groups(_ -> false))
                 .containsExactly(
                         new Relations.Group<>(
-                                Set.of(Trait.PHONE, Trait.CARD), List.of("Kim", "Lee", "Park")));
+                                Set.of(MatchAttribute.PHONE, MatchAttribute.CARD), List.of("Kim", "Lee", "Park")));
     }
 
     @Test
     void a_members_own_values_and_those_of_other_traits_are_not_shared() {
         int kim = relations.add("Kim");
-        relations.note(kim, Trait.PHONE, hash(1));
-        relations.note(kim, Trait.PHONE, hash(1));
-        relations.note(relations.add("Lee"), Trait.CARD, hash(1));
+        relations.note(kim, MatchAttribute.PHONE, hash(1));
+        relations.note(kim, MatchAttribute.PHONE, hash(1));
+        relations.note(relations.add("Lee"), MatchAttribute.CARD, hash(1));
 
         assertThat(relations.groups("Lee"::equals))
                 .containsExactly(new Relations.Group<>(Set.of(), List.of("Lee")));
     }
 
     private static String hash(int value) {
-        return Trait.cardOf(String.valueOf(value));
+        return MatchAttribute.cardOf(String.valueOf(value));
     }
 }

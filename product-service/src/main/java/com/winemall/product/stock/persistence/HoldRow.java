@@ -8,7 +8,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
-import com.winemall.product.Titles;
+import com.winemall.product.TitleColumns;
 import com.winemall.product.stock.Hold;
 import com.winemall.product.stock.Hold.State;
 import java.sql.ResultSet;
@@ -68,7 +68,7 @@ record HoldRow(
     }
 
     @Nullable String title() {
-        return hold.title() == null ? null : Titles.json(hold.title());
+        return hold.title() == null ? null : TitleColumns.json(hold.title());
     }
 
     static Hold read(ResultSet row, int number) throws SQLException {
@@ -82,7 +82,7 @@ record HoldRow(
                 customer == null ? null : new CustomerId(customer),
                 sale == null ? null : new SaleId(sale),
                 row.getInt("quantity"),
-                title == null ? null : Titles.ofJson(title),
+                title == null ? null : TitleColumns.ofJson(title),
                 row.getLong("unit_price"),
                 row.getObject("queue_seq") != null,
                 state(row));

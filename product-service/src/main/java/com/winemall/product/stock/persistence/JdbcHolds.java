@@ -23,7 +23,7 @@ import org.springframework.stereotype.Repository;
 class JdbcHolds {
 
     /// Queued orders that one transaction can serve; the sweeper serves the rest.
-    private static final int QUEUE_HEAD_MAX = 200;
+    private static final int FIRST_BACKORDERS_MAX = 200;
 
     private final JdbcClient jdbc;
 
@@ -50,7 +50,7 @@ class JdbcHolds {
     }
 
     /// The first orders in the queue of each of these products.
-    Map<ProductId, List<Hold>> queueHeads(List<Stock> stocks) {
+    Map<ProductId, List<Hold>> firstBackorders(List<Stock> stocks) {
         return jdbc
                 .sql(
                         """
@@ -66,7 +66,7 @@ class JdbcHolds {
                         """
                                 .formatted(HoldRow.COLUMNS))
                 .param("products", texts(stocks, Stock::productId))
-                .param("headMax", QUEUE_HEAD_MAX)
+                .param("headMax", FIRST_BACKORDERS_MAX)
                 .query(HoldRow::read)
                 .list()
                 .stream()

@@ -1,7 +1,7 @@
 package com.winemall.product.stock.persistence;
 
 import com.winemall.contracts.ProductId;
-import com.winemall.product.stock.Movement;
+import com.winemall.product.stock.StockMovement;
 import com.winemall.product.stock.MovementAuthors;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
@@ -16,7 +16,7 @@ class JdbcMovementAuthors implements MovementAuthors {
     }
 
     @Override
-    public void note(ProductId productId, Movement.Kind kind, String reference, String name) {
+    public void note(ProductId productId, StockMovement.Kind kind, String reference, String name) {
         jdbc.sql(
                         "update stock_movement set recorded_by = ? where product_id = ? and kind = ? and reference = ?")
                 .params(name, productId.value(), kind.name(), reference)

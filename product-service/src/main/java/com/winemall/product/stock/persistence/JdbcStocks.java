@@ -8,11 +8,11 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
-import com.winemall.product.Titles;
+import com.winemall.product.TitleColumns;
 import com.winemall.product.stock.Deficit;
 import com.winemall.product.stock.Hold;
-import com.winemall.product.stock.Movement;
-import com.winemall.product.stock.Reorder;
+import com.winemall.product.stock.StockMovement;
+import com.winemall.product.stock.ReorderPolicy;
 import com.winemall.product.stock.Stock;
 import com.winemall.product.stock.StockBatch;
 import com.winemall.product.stock.Stocks;
@@ -76,11 +76,11 @@ class JdbcStocks implements Stocks {
             List<Hold> expired,
             Set<SaleId> sales,
             Instant now) {
-        var withQueue = stocks.stream().filter(stock -> stock.waiting() > 0).toList();
-        if (!withQueue.isEmpty()) {
-            var heads = holds.queueHeads(withQueue);
-            withQueue.forEach(
-                    stock -> stock.loadQueue(heads.getOrDefault(stock.productId(), List.of())));
+        var backordered = stocks.stream().filter(stock -> stock.waiting() > 0).toList();
+        if (!backordered.isEmpty()) {
+            var heads = holds.firstBackorders(backordered);
+            backordered.forEach(
+                    stock -> stock.loadBackorders(heads.getOrDefault(stock.productId(), List.of())));
         }
 
         Set<SaleId> concerned = new HashSet<>(sales);
@@ -178,7 +178,7 @@ class JdbcStocks implements Stocks {
                 .update();
     }
 
-    private void storeMovements(List<Movement> movements, Instant now) {
+    private void storeMovements(List<StockMovement> movements, Instant now) {
         if (movements.isEmpty()) {
             return;
         }
@@ -190,16 +190,16 @@ class JdbcStocks implements Stocks {
                                     :references::text[], :reasons::text[])
                         """)
                 .param("now", utc(now))
-                .param("products", texts(movements, Movement::productId))
-                .param("kinds", texts(movements, Movement::kind))
-                .param("quantities", ints(movements, Movement::quantity))
-                .param("references", texts(movements, Movement::reference))
-                .param("reasons", texts(movements, Movement::reason))
+                .param("products", texts(movements, StockMovement::productId))
+                .param("kinds", texts(movements, StockMovement::kind))
+                .param("quantities", ints(movements, StockMovement::quantity))
+                .param("references", texts(movements, StockMovement::reference))
+                .param("reasons", texts(movements, StockMovement::reason))
                 .update();
     }
 
     @Override
-    public boolean isInLedger(ProductId productId, Movement.Kind kind, String reference) {
+    public boolean isInLedger(ProductId productId, StockMovement.Kind kind, String reference) {
         return jdbc.sql(
                         """
                         select exists (select 1
@@ -317,7 +317,7 @@ class JdbcStocks implements Stocks {
         var reorderQuantity = row.getObject("reorder_quantity", Integer.class);
         return new Stock(
                         new ProductId(row.getObject("product_id", UUID.class)),
-                        Titles.ofJson(row.getString("title")),
+                        TitleColumns.ofJson(row.getString("title")),
                         row.getLong("price"),
                         row.getInt("on_hand"),
                         row.getInt("held"),
@@ -328,7 +328,7 @@ class JdbcStocks implements Stocks {
                         row.getLong("version"),
                         reorderQuantity == null
                                 ? null
-                                : new Reorder(row.getInt("reorder_point"), reorderQuantity))
+                                : new ReorderPolicy(row.getInt("reorder_point"), reorderQuantity))
                 .inPacksOf(row.getInt("pack_size"))
                 .inBottlesOf(row.getInt("bottle_ml"))
                 .lacking(deficit(row));

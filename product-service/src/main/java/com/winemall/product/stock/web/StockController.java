@@ -4,7 +4,7 @@ import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.product.ProductProblem;
 import com.winemall.product.stock.CorrectStockHandler;
-import com.winemall.product.stock.Movement;
+import com.winemall.product.stock.StockMovement;
 import com.winemall.product.stock.MovementAuthors;
 import com.winemall.product.stock.OpenOrders;
 import com.winemall.product.stock.ReceiveStockHandler;
@@ -126,7 +126,7 @@ class StockController {
             case COUNTED -> {
                 authors.note(
                         new ProductId(id),
-                        Movement.Kind.RECEIVED,
+                        StockMovement.Kind.RECEIVED,
                         receipt.reference(),
                         caller.name());
                 yield stock(id);

@@ -4,8 +4,8 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
-import com.winemall.product.Titles;
-import com.winemall.product.stock.Movement;
+import com.winemall.product.TitleColumns;
+import com.winemall.product.stock.StockMovement;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import java.time.Instant;
@@ -116,7 +116,7 @@ class StockQueries {
                 .query((row, _) ->
                         new StockShortage(
                                 new ProductId(row.getObject("product_id", UUID.class)),
-                                Titles.ofJson(row.getString("title")).en(),
+                                TitleColumns.ofJson(row.getString("title")).en(),
                                 row.getInt("missing"),
                                 List.of()))
                 .list()
@@ -175,7 +175,7 @@ class StockQueries {
     /// @param reason of a correction
     record MovementView(
             long id,
-            Movement.Kind kind,
+            StockMovement.Kind kind,
             int quantity,
             String reference,
             @Nullable String reason,

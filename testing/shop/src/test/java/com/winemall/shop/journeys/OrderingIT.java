@@ -108,15 +108,15 @@ class OrderingIT extends Journey {
     @Test
     void bottles_that_come_in_go_to_the_queue_in_its_order() {
         var wine = merchant.addWine(0);
-        var queue = shop.newShoppers(3).stream().map(shopper -> shopper.reserve(wine)).toList();
+        var backorders = shop.newShoppers(3).stream().map(shopper -> shopper.backorder(wine)).toList();
 
         merchant.receive(wine, 2);
-        queue.get(0).awaitStatus("NOTPAYED");
-        queue.get(1).pay();
-        assertThat(queue.get(2).status()).isEqualTo("RESERVED");
+        backorders.get(0).awaitStatus("NOTPAYED");
+        backorders.get(1).pay();
+        assertThat(backorders.get(2).status()).isEqualTo("RESERVED");
 
-        queue.get(0).cancel();
-        queue.get(2).pay();
+        backorders.get(0).cancel();
+        backorders.get(2).pay();
         assertThat(merchant.stockOf(wine)).isEqualTo(available(0));
     }
 

@@ -36,7 +36,7 @@ final class ComposedMall {
     private final Map<String, String> settings;
     private final int gatewayPort = FreePorts.one();
     private final int mailboxPort = FreePorts.one();
-    private final int factoryPort = FreePorts.one();
+    private final int supplierPort = FreePorts.one();
     private final int paymentsPort = FreePorts.one();
     private String file = SEPARATE;
 
@@ -50,7 +50,7 @@ final class ComposedMall {
                         "WINEMALL_MAILBOX_AT",
                         "127.0.0.1:" + mailboxPort,
                         "WINEMALL_FACTORY_AT",
-                        "127.0.0.1:" + factoryPort,
+                        "127.0.0.1:" + supplierPort,
                         "WINEMALL_PAYMENTS_AT",
                         "127.0.0.1:" + paymentsPort,
                         "WINEMALL_ENV_FILE",

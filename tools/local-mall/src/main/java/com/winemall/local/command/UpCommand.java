@@ -216,7 +216,7 @@ public final class UpCommand implements Runnable {
                 gateway,
                 gateway,
                 Addresses.MAILBOX.getPort(),
-                Addresses.FACTORY.getPort(),
+                Addresses.SUPPLIER.getPort(),
                 Addresses.PAYMENTS.getPort(),
                 Addresses.FAULT_PANEL,
                 Addresses.ADMIN_EMAIL,

@@ -36,7 +36,7 @@ public final class AllocationDemo extends Demo {
     /// The reminder comes after half of it.
     private static final Duration TIME_TO_DECIDE = Duration.ofMinutes(3);
 
-    private static final Duration TIME_TO_PAY_A_WISH = Duration.ofSeconds(30);
+    private static final Duration TIME_TO_PAY_A_REQUEST = Duration.ofSeconds(30);
     private static final Pattern TOKEN = Pattern.compile("token=(\\S+)");
 
     private final Mailbox mailbox;
@@ -65,7 +65,7 @@ public final class AllocationDemo extends Demo {
         theMerchantSendsTheOffers(wine);
         theCustomersDecide();
         someWakeUp();
-        theWishesGetTheRest();
+        theRequestsGetTheRest();
 
         var totals = allocation().get("totals");
         check("bottles taken", 220, totals.get("taken").asLong());
@@ -126,7 +126,7 @@ public final class AllocationDemo extends Demo {
                         "endsAt",
                         now.plus(TIME_TO_DECIDE).toString(),
                         "paymentWindow",
-                        TIME_TO_PAY_A_WISH.toString());
+                        TIME_TO_PAY_A_REQUEST.toString());
         id = mall.post("/api/events", admin, plan).expect(201).body().get("id").asString();
         await("the bottles are set aside", () -> status().equals("OPEN"));
         check("bottles for sale beside it", 0, stock(wine, "available"));
@@ -173,9 +173,9 @@ public final class AllocationDemo extends Demo {
                 LEAVING);
         some(140, 160)
                 .forEach(it -> mall.delete(event("/entries/me"), it.accessToken()).expect(204));
-        some(200, 300).reversed().forEach(this::wish);
+        some(200, 300).reversed().forEach(this::request);
         for (var leaving : some(190, 195)) {
-            wish(leaving);
+            request(leaving);
             mall.delete("/api/users/me", leaving.accessToken(), Map.of("password", PASSWORD))
                     .expect(204);
         }
@@ -207,18 +207,18 @@ public final class AllocationDemo extends Demo {
         atOnce(some(80, 100), it -> buy(it, 2, () -> {}));
     }
 
-    private void theWishesGetTheRest() throws InterruptedException {
+    private void theRequestsGetTheRest() throws InterruptedException {
         step("The time is over. 75 bottles go to the wishes; 10 of these customers sleep on.");
         mall.post(event("/close"), admin, Map.of()).expect(200);
         check("granted in the order of the list", granted().equals(ids(some(200, 275))));
-        atOnce(some(210, 275), this::payTheWish);
+        atOnce(some(210, 275), this::payTheRequest);
 
         await(
                 "their bottles go to the next wishes",
-                TIME_TO_PAY_A_WISH,
+                TIME_TO_PAY_A_REQUEST,
                 () -> granted().equals(ids(some(210, 285))));
         check("then to the next in the list", granted().equals(ids(some(210, 285))));
-        atOnce(some(275, 285), this::payTheWish);
+        atOnce(some(275, 285), this::payTheRequest);
         await("the allocation closes", () -> status().equals("CLOSED"));
         check("the allocation", "CLOSED", status());
         await(
@@ -228,7 +228,7 @@ public final class AllocationDemo extends Demo {
                 () -> received(some(285, 300), "WISH_NOT_GRANTED"));
     }
 
-    private void wish(Customer customer) {
+    private void request(Customer customer) {
         mall.put(event("/wishes/me"), customer.accessToken(), Map.of("quantity", 1)).expect(200);
     }
 
@@ -244,7 +244,7 @@ public final class AllocationDemo extends Demo {
         payByCard(customer, entry.expect(201).body().get("orderId").asString());
     }
 
-    private void payTheWish(Customer customer) {
+    private void payTheRequest(Customer customer) {
         payByCard(
                 customer,
                 get(event("/wishes/me"), customer.accessToken()).get("orderId").asString());

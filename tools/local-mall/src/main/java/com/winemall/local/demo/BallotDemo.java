@@ -352,18 +352,18 @@ public final class BallotDemo extends Demo {
         step(
                 "One bottle is not paid for. By the verifier's places, it is due to place %d.",
                 next.place());
-        var heir = customerAt(next);
+        var successor = customerAt(next);
         var bottle = winsOf(sleeper);
         BooleanSupplier isServed =
                 () ->
                         orders().stream()
                                 .anyMatch(it ->
-                                        is(it, "customerId", heir.id())
+                                        is(it, "customerId", successor.id())
                                                 && linesOf(it).equals(bottle));
         await("that lot has an order", TIME_TO_PAY, isServed);
         check(
                 "the next lot has bought the unpaid bottle",
-                isServed.getAsBoolean() && is(pay(heir), "status", "PREPARING"));
+                isServed.getAsBoolean() && is(pay(successor), "status", "PREPARING"));
         await(
                 "all bottles are sold",
                 "bottles left",

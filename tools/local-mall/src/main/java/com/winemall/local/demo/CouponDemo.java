@@ -23,7 +23,7 @@ public final class CouponDemo extends Demo {
     private static final int COUPONS = 500;
     private static final int MORE = 200;
     private static final int GIVEN_BACK = 100;
-    private static final int QUEUED = CUSTOMERS - COUPONS;
+    private static final int WAITLISTED = CUSTOMERS - COUPONS;
     private static final int SERVED = MORE + GIVEN_BACK;
 
     public CouponDemo(MallClient mall, String adminToken, PrintWriter out) {
@@ -57,8 +57,8 @@ public final class CouponDemo extends Demo {
         check("clicks answered", 2L * CUSTOMERS, rush.answers());
         check("coupons assigned", COUPONS, assigned.size());
         check("codes, all different", COUPONS, codes(assigned).size());
-        check("customers in the queue", QUEUED, waiting.size());
-        check("positions without gaps", Rush.areNumbered(waiting, QUEUED));
+        check("customers in the queue", WAITLISTED, waiting.size());
+        check("positions without gaps", Rush.areNumbered(waiting, WAITLISTED));
         return rush;
     }
 
@@ -120,7 +120,7 @@ public final class CouponDemo extends Demo {
     private void checkTotals(String campaign) {
         var view = get("/api/coupon-campaigns/" + campaign);
         check("coupons left", 0, view.get("remaining").asLong());
-        check("still in the queue", QUEUED - SERVED, view.get("waiting").asLong());
+        check("still in the queue", WAITLISTED - SERVED, view.get("waiting").asLong());
         var audit = get("/api/coupon-campaigns/" + campaign + "/audit");
         check("campaign: drift", 0, audit.get("drift").asLong());
     }

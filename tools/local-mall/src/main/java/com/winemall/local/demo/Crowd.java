@@ -99,7 +99,7 @@ final class Crowd {
     }
 
     /// The customers reserve a bottle, one after the other.
-    void joinQueue(String product) {
+    void placeBackorders(String product) {
         Map<String, Object> body =
                 Map.of(
                         "lines",

@@ -17,19 +17,19 @@ public final class ReplenishmentDemo extends Demo {
 
     private static final int CUSTOMERS = 120;
     private static final int UNITS = 50;
-    private static final int QUEUED = 30;
+    private static final int BACKORDERS = 30;
     private static final int REORDER_POINT = 5;
     private static final int REORDERED = 40;
 
     private static final int LOSERS = CUSTOMERS - UNITS;
     private static final int HALF = REORDERED / 2;
-    private static final int LEFT = REORDERED - QUEUED;
+    private static final int LEFT = REORDERED - BACKORDERS;
     private static final int FAILURES = 2;
 
     private static final String NOT_YET = "PT1H";
     private static final String AT_ONCE = "PT0S";
 
-    private final MallClient factory = new MallClient(Addresses.FACTORY);
+    private final MallClient supplier = new MallClient(Addresses.SUPPLIER);
 
     public ReplenishmentDemo(MallClient mall, String adminToken, PrintWriter out) {
         super(mall, adminToken, out);
@@ -37,10 +37,10 @@ public final class ReplenishmentDemo extends Demo {
 
     /// @return whether all checks hold
     public boolean run() throws InterruptedException {
-        var behaviour = factory.get("/behaviour", null).expect(200).body();
-        var production = factory.get("/production", null).expect(200).body();
+        var behaviour = supplier.get("/behaviour", null).expect(200).body();
+        var production = supplier.get("/production", null).expect(200).body();
         try {
-            return runWith(Customers.make(CUSTOMERS + QUEUED, admin));
+            return runWith(Customers.make(CUSTOMERS + BACKORDERS, admin));
         } finally {
             tell("/behaviour", behaviour);
             tell("/production", production);
@@ -51,7 +51,7 @@ public final class ReplenishmentDemo extends Demo {
         tell("/behaviour", Map.of("delay", "PT0.2S", "failureRate", 0, "failNext", FAILURES));
         tell("/production", Map.of("time", NOT_YET, "parts", 2, "twice", false));
         var crowd = new Crowd(mall, customers.subList(0, CUSTOMERS), out);
-        var queue = new Crowd(mall, customers.subList(CUSTOMERS, CUSTOMERS + QUEUED), out);
+        var backorders = new Crowd(mall, customers.subList(CUSTOMERS, CUSTOMERS + BACKORDERS), out);
         var adManager = "ads." + customers.getFirst().id() + "@winemall.local";
         var wine =
                 new Offers(mall, admin)
@@ -72,11 +72,11 @@ public final class ReplenishmentDemo extends Demo {
         check("advertised to begin with", "true", advertised(wine));
 
         itSellsOut(crowd, wine, adManager);
-        theFactoryTakesTheOrder(wine);
-        someJoinTheQueue(queue, wine);
-        halfIsDelivered(queue, wine);
-        theRestIsDeliveredTwice(queue, wine);
-        allGetTheirMails(crowd, queue, adManager, wine);
+        theSupplierTakesTheOrder(wine);
+        somePlaceBackorders(backorders, wine);
+        halfIsDelivered(backorders, wine);
+        theRestIsDeliveredTwice(backorders, wine);
+        allGetTheirMails(crowd, backorders, adManager, wine);
         checkTotals(wine);
         return finish();
     }
@@ -96,7 +96,7 @@ public final class ReplenishmentDemo extends Demo {
         check("advertised while there is nothing", "false", advertised(wine));
     }
 
-    private void theFactoryTakesTheOrder(String wine) throws InterruptedException {
+    private void theSupplierTakesTheOrder(String wine) throws InterruptedException {
         step("The factory fails %d times, and then takes the order.", FAILURES);
         await("it is ordered", () -> status(wine).equals("ORDERED"));
         check("requests to the factory", 1, replenishments(wine).size());
@@ -107,38 +107,38 @@ public final class ReplenishmentDemo extends Demo {
         check("orders the factory has", 1, produced(wine).size());
     }
 
-    private void someJoinTheQueue(Crowd queue, String wine) {
-        step("%d customers reserve a bottle, one after the other.", QUEUED);
-        queue.joinQueue(wine);
-        check("orders in the queue (RESERVED)", QUEUED, queue.count("RESERVED"));
-        check("customers in the queue of the stock view", QUEUED, stock(wine, "waiting"));
+    private void somePlaceBackorders(Crowd backorders, String wine) {
+        step("%d customers reserve a bottle, one after the other.", BACKORDERS);
+        backorders.placeBackorders(wine);
+        check("orders in the queue (RESERVED)", BACKORDERS, backorders.count("RESERVED"));
+        check("customers in the queue of the stock view", BACKORDERS, stock(wine, "waiting"));
     }
 
-    private void halfIsDelivered(Crowd queue, String wine) throws InterruptedException {
+    private void halfIsDelivered(Crowd backorders, String wine) throws InterruptedException {
         step("The factory delivers half: %d bottles.", HALF);
         // The second half would follow after as long: enough time to delay it.
         tell("/production", Map.of("time", "PT5S"));
         await("they are in stock", () -> stock(wine, "onHand") == HALF);
         tell("/production", Map.of("time", NOT_YET, "twice", true));
-        await("the first in the queue are served", () -> served(queue) == HALF);
-        check("the first in the queue are served", HALF, served(queue.first(HALF)));
-        check("the others still wait", QUEUED - HALF, stock(wine, "waiting"));
+        await("the first in the queue are served", () -> served(backorders) == HALF);
+        check("the first in the queue are served", HALF, served(backorders.first(HALF)));
+        check("the others still wait", BACKORDERS - HALF, stock(wine, "waiting"));
         check("the request with half of it delivered", "ORDERED", status(wine));
     }
 
-    private void theRestIsDeliveredTwice(Crowd queue, String wine) throws InterruptedException {
+    private void theRestIsDeliveredTwice(Crowd backorders, String wine) throws InterruptedException {
         step("The factory delivers the rest, and reports the same delivery twice.");
         tell("/production", Map.of("time", AT_ONCE));
         await("the request is fulfilled", () -> status(wine).equals("FULFILLED"));
         var all = "all in the queue are served";
-        await(all, all, QUEUED, () -> served(queue));
-        check("their payments accepted", QUEUED, queue.payAtOnce());
-        await("their payments are settled", queue::isSettled);
-        check("orders from the queue paid (PREPARING)", QUEUED, queue.count("PREPARING"));
+        await(all, all, BACKORDERS, () -> served(backorders));
+        check("their payments accepted", BACKORDERS, backorders.payAtOnce());
+        await("their payments are settled", backorders::isSettled);
+        check("orders from the queue paid (PREPARING)", BACKORDERS, backorders.count("PREPARING"));
         check("bottles for general sale", LEFT, stock(wine, "available"));
     }
 
-    private void allGetTheirMails(Crowd crowd, Crowd queue, String adManager, String wine)
+    private void allGetTheirMails(Crowd crowd, Crowd backorders, String adManager, String wine)
             throws InterruptedException {
         step("All of them get a mail.");
         var losers = crowd.whoseOrderIs("STOCK_OUT");
@@ -150,8 +150,8 @@ public final class ReplenishmentDemo extends Demo {
         await(
                 "mails to the queue are sent",
                 "customers of the queue with the right mails",
-                QUEUED,
-                () -> payersReceived(queue, "ORDER_PAID", "QUEUE_JOINED"));
+                BACKORDERS,
+                () -> payersReceived(backorders, "ORDER_PAID", "QUEUE_JOINED"));
         await(
                 "the ad manager has a mail that the wine is back",
                 () -> sent(adManager).contains("AD_RESUMPTION"));
@@ -177,9 +177,9 @@ public final class ReplenishmentDemo extends Demo {
         check("stock drift", 0, stock(wine, "drift"));
     }
 
-    private static long served(Crowd queue) {
-        queue.hasNone("RESERVED");
-        return queue.size() - queue.count("RESERVED");
+    private static long served(Crowd backorders) {
+        backorders.hasNone("RESERVED");
+        return backorders.size() - backorders.count("RESERVED");
     }
 
     private String advertised(String wine) {
@@ -201,12 +201,12 @@ public final class ReplenishmentDemo extends Demo {
 
     /// What the factory has taken orders for.
     private List<JsonNode> produced(String wine) {
-        return factory.get("/production-orders", null).expect(200).list().stream()
+        return supplier.get("/production-orders", null).expect(200).list().stream()
                 .filter(order -> order.get("productId").asString().equals(wine))
                 .toList();
     }
 
     private void tell(String path, Object settings) {
-        factory.put(path, null, settings).expect(200);
+        supplier.put(path, null, settings).expect(200);
     }
 }

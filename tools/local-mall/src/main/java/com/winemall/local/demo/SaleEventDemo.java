@@ -56,7 +56,7 @@ public final class SaleEventDemo extends Demo {
 
         halfOfTheAdmittedPay(admitted);
         theOthersDoNotPay(admitted, waiting, event);
-        theNextInTheQueuePay(waiting, event);
+        theNextOnTheWaitlistPay(waiting, event);
 
         step("The event closes.");
         mall.post("/api/events/" + event + "/close", admin, Map.of()).expect(200);
@@ -130,7 +130,7 @@ public final class SaleEventDemo extends Demo {
                 .orElseThrow();
     }
 
-    private void theNextInTheQueuePay(List<ClickResult> waiting, String event)
+    private void theNextOnTheWaitlistPay(List<ClickResult> waiting, String event)
             throws InterruptedException {
         step("The first %d in the queue pay.", FREED);
         var buyers = waiting.subList(0, FREED).stream().map(result -> now(event, result)).toList();

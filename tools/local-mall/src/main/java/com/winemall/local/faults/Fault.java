@@ -7,8 +7,8 @@ enum Fault {
 
     /// Its clients get no answers for 30 seconds, as behind a broken network.
     CUT_OFF,
-    SLOW_FACTORY,
-    FAST_FACTORY,
+    SLOW_SUPPLIER,
+    FAST_SUPPLIER,
     DECLINE_CARDS,
     ACCEPT_CARDS
 }

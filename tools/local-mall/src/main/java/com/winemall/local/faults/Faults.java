@@ -31,7 +31,7 @@ final class Faults {
             "trap 'kill -CONT $0' EXIT; trap exit HUP INT TERM; kill -STOP $0; sleep 30";
 
     private final MallHome home;
-    private final MallClient factory = new MallClient(Addresses.FACTORY);
+    private final MallClient supplier = new MallClient(Addresses.SUPPLIER);
     private volatile @Nullable Process cutOff;
     private volatile boolean areCardsDeclined;
 
@@ -71,8 +71,8 @@ final class Faults {
             case KILL -> parts.forEach(Part::kill);
             case START -> parts.forEach(Part::start);
             case CUT_OFF -> parts.forEach(part -> part.process().ifPresent(this::cutOff));
-            case SLOW_FACTORY -> produceIn(SLOW);
-            case FAST_FACTORY -> produceIn(USUAL);
+            case SLOW_SUPPLIER -> produceIn(SLOW);
+            case FAST_SUPPLIER -> produceIn(USUAL);
             case DECLINE_CARDS -> areCardsDeclined = true;
             case ACCEPT_CARDS -> areCardsDeclined = false;
         }
@@ -109,7 +109,7 @@ final class Faults {
                     case "simulators" ->
                             List.of(
                                     Fault.KILL,
-                                    isFactorySlow() ? Fault.FAST_FACTORY : Fault.SLOW_FACTORY);
+                                    isSupplierSlow() ? Fault.FAST_SUPPLIER : Fault.SLOW_SUPPLIER);
                     case "payments" ->
                             List.of(
                                     Fault.KILL,
@@ -128,12 +128,12 @@ final class Faults {
     }
 
     private void produceIn(Duration time) {
-        factory.put("/production", null, Map.of("time", time.toString())).expect(200);
+        supplier.put("/production", null, Map.of("time", time.toString())).expect(200);
     }
 
-    private boolean isFactorySlow() {
+    private boolean isSupplierSlow() {
         try {
-            var production = factory.get("/production", null).expect(200).body();
+            var production = supplier.get("/production", null).expect(200).body();
             return production.get("time").asString().equals(SLOW.toString());
         } catch (UncheckedIOException _) {
             // It is still starting.

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 public final class Parts {
 
     public static final int MAILBOX_PORT = 8025;
-    public static final int FACTORY_PORT = 8090;
+    public static final int SUPPLIER_PORT = 8090;
     public static final int PAYMENTS_PORT = 8091;
     public static final int FAULT_PANEL_PORT = 8092;
     public static final int BEACON_PORT = 8093;
@@ -72,11 +72,11 @@ public final class Parts {
                         redis(),
                         simulators(
                                 SIMULATORS,
-                                List.of(MAILBOX_PORT, FACTORY_PORT, BEACON_PORT),
+                                List.of(MAILBOX_PORT, SUPPLIER_PORT, BEACON_PORT),
                                 "--beacon-port=" + BEACON_PORT,
                                 "--mailbox-port=" + MAILBOX_PORT,
                                 "--feedback-to=" + gateway + "/api/ses/notifications",
-                                "--factory-port=" + FACTORY_PORT,
+                                "--factory-port=" + SUPPLIER_PORT,
                                 "--deliveries-to=" + gateway + "/api/factory/deliveries"),
                         simulators(
                                 PAYMENTS,

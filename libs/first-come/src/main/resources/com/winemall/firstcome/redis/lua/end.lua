@@ -28,7 +28,7 @@ if given_back > back_before then
   take_back(given_back - back_before)
 end
 if what == 'HELD' or what == before then
-  return { 'DONE', serve_queues(writer, limit) }
+  return { 'DONE', serve_waitlists(writer, limit) }
 end
 redis.call('HSET', ENDED, ticket, what)
 if code ~= '' then
@@ -45,7 +45,7 @@ if what == 'SOLD' then
     save(person, admission)
   end
   -- Fewer units can become free now, so the first person in the queue may have to leave it.
-  return { 'DONE', serve_queues(writer, limit) }
+  return { 'DONE', serve_waitlists(writer, limit) }
 end
 
 take_back(kept)
@@ -63,4 +63,4 @@ elseif admission and before == 'SOLD' then
     save(person, admission)
   end
 end
-return { 'DONE', serve_queues(writer, limit) }
+return { 'DONE', serve_waitlists(writer, limit) }

@@ -20,7 +20,7 @@ local LAG_MAX = 30000000
 local REPORTS_WITHIN = 2000000
 local EPOCH_OF_FIRST_BUILD = 2
 
-local state, run, has_queue, rate, opens_of_pool, closes = unpack(redis.call('HMGET',
+local state, run, has_waitlist, rate, opens_of_pool, closes = unpack(redis.call('HMGET',
     POOL, 'state', 'run', 'line', 'rate', 'opens', 'closes'))
 
 -- `now` is set to the time of the arrival that is being decided. `last_arrival` is that of the last ticket or
@@ -189,7 +189,7 @@ local function reply_below_minimum(arrival, own, at)
     local free = number(of(item, 'free')) - kept_at(line, at)
     local unsold = is_open(item) and free + number(of(item, 'held')) or 0
     possible = possible + (bought + math.max(0, math.min(unsold, limit_of(line) - bought))) * line.size
-    if at > now or queue_length(item) == 0 then
+    if at > now or waitlist_length(item) == 0 then
       counted = counted + math.max(0, math.min(line.quantity, free, limit_of(line) - bought)) * line.size
     end
   end
@@ -264,7 +264,7 @@ local function next_wave_of(arrival, line)
   return kept, opens, kept > 0 and opens - now <= tonumber(arrival.window) and is_open(line.item)
 end
 
--- What one line could get: 'UNITS' and how many, 'LOT' and the opening, 'QUEUE', or nothing.
+-- What one line could get: 'UNITS' and how many, 'LOT' and the opening, 'WAITLIST', or nothing.
 local function chance_of(arrival, line)
   local item, window = line.item, tonumber(arrival.window)
   local kept, next_wave, is_next_lottery_open = next_wave_of(arrival, line)
@@ -273,14 +273,14 @@ local function chance_of(arrival, line)
   -- Units can come back between two parts of a draw. No lot gets what a better one was refused.
   local refusal = arrival.is_drawn and of(item, 'refused:' .. arrival.draw_at)
   local refused = refusal and tonumber(field(refusal)) or math.huge
-  local fits = state == 'OPEN' and free >= units and units < refused and queue_length(item) == 0
+  local fits = state == 'OPEN' and free >= units and units < refused and waitlist_length(item) == 0
   local is_wide_draw = arrival.is_drawn and window > JUST_BEFORE
   if not fits and refusal and units < refused then
     set(refusal, units)
   end
   if not fits and is_wide_draw and kept > 0 then
-    line.queue_ends = digits(next_wave - window)
-    limit_queue(line)
+    line.waitlist_ends = digits(next_wave - window)
+    limit_waitlist(line)
   end
   -- People of an earlier wave take part in the lottery of the next one, like all others. So do the units that
   -- come back meanwhile, if lots of that wave have lost.
@@ -292,8 +292,8 @@ local function chance_of(arrival, line)
   end
   -- The item's own queue begins when nothing is kept any more. The lots of a wide lottery wait in any case,
   -- so that a unit that a winner does not take goes to the next lot.
-  local may_wait = (has_queue == '1' and kept == 0) or is_wide_draw
-  return may_wait and is_open(item) and not wants_too_much(item, units, free) and 'QUEUE'
+  local may_wait = (has_waitlist == '1' and kept == 0) or is_wide_draw
+  return may_wait and is_open(item) and not wants_too_much(item, units, free) and 'WAITLIST'
 end
 
 local function new_admission(arrival, own, line, units)
@@ -305,7 +305,7 @@ local function new_admission(arrival, own, line, units)
 end
 
 -- Admits the person to the `granted` units, and to the queues of the lines `to_queue`.
-local function give_places(arrival, own, granted, to_queue)
+local function give_places(arrival, own, granted, to_waitlist)
   local person, admissions = arrival.person, {}
   redis.call('SREM', UNTOLD, person)
   last_arrival = math.max(last_arrival, now)
@@ -315,19 +315,19 @@ local function give_places(arrival, own, granted, to_queue)
   if #granted > 0 then
     admit(person, admissions)
   end
-  for _, line in ipairs(to_queue) do
+  for _, line in ipairs(to_waitlist) do
     local it, kept = new_admission(arrival, own, line, line.quantity), kept_at(line, now)
     if #admissions > 0 then
       -- A place in a queue is admitted on its own, so it needs a UUID of its own.
       it.reference = string.sub(it.reference, 1, 24) .. string.sub(redis.sha1hex(of(it.item, it.reference)), 1, 12)
     end
     if kept > 0 then
-      line.queue_units = digits(number(of(it.item, 'quantity')) - kept)
-      limit_queue(line)
+      line.waitlist_units = digits(number(of(it.item, 'quantity')) - kept)
+      limit_waitlist(line)
     end
     save(person, it)
     enqueue(person, it)
-    it.change, it.position = 'JOINED', queue_length(it.item)
+    it.change, it.position = 'JOINED', waitlist_length(it.item)
     table.insert(admissions, it)
   end
   local entry = append(writer, person, admissions)
@@ -335,22 +335,22 @@ local function give_places(arrival, own, granted, to_queue)
 end
 
 local function decide_lines(arrival, asked, own)
-  local granted, to_queue, next_wave, is_waiting = {}, {}, nil, false
+  local granted, to_waitlist, next_wave, is_waiting = {}, {}, nil, false
   for _, line in ipairs(asked) do
     local chance, value = chance_of(arrival, line)
     if waits(with_item(own, line.item)) then
       is_waiting = true
     elseif chance == 'UNITS' then
       table.insert(granted, { line = line, units = value })
-    elseif chance == 'QUEUE' then
-      table.insert(to_queue, line)
+    elseif chance == 'WAITLIST' then
+      table.insert(to_waitlist, line)
     elseif chance == 'LOT' then
       next_wave = value
     end
   end
   -- Queues are served one by one, so they cannot give several items together.
   if arrival.accepts_fewer ~= '1' and #asked > 1 and #granted < #asked then
-    granted, to_queue, is_waiting = {}, {}, false
+    granted, to_waitlist, is_waiting = {}, {}, false
   end
   if #granted == 0 and next_wave then
     return join_lottery(arrival, own, next_wave)
@@ -358,13 +358,13 @@ local function decide_lines(arrival, asked, own)
   if state == 'PAUSED' then
     return answer(arrival, nil, 'PAUSED')
   end
-  if #granted + #to_queue == 0 then
+  if #granted + #to_waitlist == 0 then
     return is_waiting and answer(arrival, 'duplicates', 'WAITING', positions(own))
       or answer(arrival, 'soldOut', 'SOLD_OUT')
   end
   return #granted > 0 and reply_below_minimum(arrival, own, now)
     or not arrival.is_drawn and reply_of_waiting_room(arrival)
-    or give_places(arrival, own, granted, to_queue)
+    or give_places(arrival, own, granted, to_waitlist)
 end
 
 -- A paused pool still takes lots for its next wave.
@@ -417,7 +417,7 @@ local function draw_next_lot()
 end
 
 local function dismiss_next_of_wave(item)
-  local person = queue_head(item, 1)[1]
+  local person = waitlist_head(item, 1)[1]
   if person then
     table.insert(entries_of_draw, dismiss(writer, person, admission_of(person, item)))
   else
@@ -427,7 +427,7 @@ end
 
 local function next_step()
   local is_lot_due = state == 'OPEN' and next_lot and next_lot.opens <= complete_until()
-  local item = item_with_queue_over(is_lot_due and next_lot.opens or clock)
+  local item = item_with_waitlist_over(is_lot_due and next_lot.opens or clock)
   if item then
     return function() dismiss_next_of_wave(item) end
   end

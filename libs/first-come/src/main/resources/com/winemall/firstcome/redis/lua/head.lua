@@ -9,8 +9,8 @@ set('movesTold', moves)
 set('movesToldAt', digits(now))
 local heads = {}
 for _, item in ipairs(items()) do
-  for position, person in ipairs(queue_head(item, limit)) do
-    heads[#heads + 1] = { person, item, redis.call('ZSCORE', QUEUE, of(item, person)) % TICKETS_MAX, position }
+  for position, person in ipairs(waitlist_head(item, limit)) do
+    heads[#heads + 1] = { person, item, redis.call('ZSCORE', WAITLIST, of(item, person)) % TICKETS_MAX, position }
   end
 end
 return { heads }

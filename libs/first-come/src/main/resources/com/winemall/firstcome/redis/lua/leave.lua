@@ -18,8 +18,8 @@ for _, admission in ipairs(admissions_of(person)) do
 end
 if #waiting > 0 then
   add('moves', 1)
-  table.insert(entries, leave_queues(writer, person, waiting))
-  for _, entry in ipairs(serve_queues(writer, limit)) do
+  table.insert(entries, leave_waitlists(writer, person, waiting))
+  for _, entry in ipairs(serve_waitlists(writer, limit)) do
     table.insert(entries, entry)
   end
 end

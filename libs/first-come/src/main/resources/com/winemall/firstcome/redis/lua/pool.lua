@@ -1,10 +1,10 @@
 -- Shared functions. This file precedes each of the other scripts.
 --
 -- All keys of a pool have its id as their hash tag. Every script gets them in this order:
-local POOL, PEOPLE, QUEUE, ENTRIES, ENDED, ANSWERS, ROOM, SECONDS, LOTS, LOT_ARRIVALS, UNTOLD = unpack(KEYS)
+local POOL, PEOPLE, WAITLIST, ENTRIES, ENDED, ANSWERS, ROOM, SECONDS, LOTS, LOT_ARRIVALS, UNTOLD = unpack(KEYS)
 -- POOL     hash: state, epoch, run, items, …, and for each item quantity, free, held, sold, withdrawn, …
 -- PEOPLE   hash: person → last admission to an item, as `pack` writes it
--- QUEUE    sorted set: waiting people by item and ticket
+-- WAITLIST sorted set: waiting people by item and ticket
 -- ENTRIES  stream: decisions that PostgreSQL has not stored yet
 -- ENDED    hash: ticket → SOLD or RELEASED, so that each is applied once; 'ticket|back' → the units given back
 -- ANSWERS  hash: 'person|request' → the admission that a repeated request returns
@@ -14,7 +14,7 @@ local POOL, PEOPLE, QUEUE, ENTRIES, ENDED, ANSWERS, ROOM, SECONDS, LOTS, LOT_ARR
 -- LOT_ARRIVALS  hash: lot → the arrival that its draw will decide, as JSON
 -- UNTOLD   set: the people who got a place in a draw, and have not asked for it yet
 --
--- An item is its position, from 0. Its counters in POOL, and its people in PEOPLE, QUEUE and ANSWERS, have the
+-- An item is its position, from 0. Its counters in POOL, and its people in PEOPLE, WAITLIST and ANSWERS, have the
 -- names that `of` makes.
 
 local GROUP = 'writers'
@@ -99,15 +99,15 @@ local function score(item, ticket)
   return digits(item * TICKETS_MAX + ticket)
 end
 
-local queue_lengths = {}
+local waitlist_lengths = {}
 
-local function queue_length(item)
-  queue_lengths[item] = queue_lengths[item] or redis.call('ZCOUNT', QUEUE, score(item, 1), score(item, TICKETS_MAX))
-  return queue_lengths[item]
+local function waitlist_length(item)
+  waitlist_lengths[item] = waitlist_lengths[item] or redis.call('ZCOUNT', WAITLIST, score(item, 1), score(item, TICKETS_MAX))
+  return waitlist_lengths[item]
 end
 
-local function queue_head(item, limit)
-  local people = redis.call('ZRANGEBYSCORE', QUEUE, score(item, 1), score(item, TICKETS_MAX), 'LIMIT', 0, limit)
+local function waitlist_head(item, limit)
+  local people = redis.call('ZRANGEBYSCORE', WAITLIST, score(item, 1), score(item, TICKETS_MAX), 'LIMIT', 0, limit)
   for i, member in ipairs(people) do
     people[i] = string.match(member, '^[^:]*')
   end
@@ -116,19 +116,19 @@ end
 
 local function enqueue(person, admission)
   local item = admission.item
-  queue_lengths[item] = queue_length(item) + redis.call('ZADD', QUEUE, score(item, admission.ticket), of(item, person))
+  waitlist_lengths[item] = waitlist_length(item) + redis.call('ZADD', WAITLIST, score(item, admission.ticket), of(item, person))
 end
 
 local function dequeue(person, item)
-  queue_lengths[item] = queue_length(item) - redis.call('ZREM', QUEUE, of(item, person))
+  waitlist_lengths[item] = waitlist_length(item) - redis.call('ZREM', WAITLIST, of(item, person))
 end
 
 local function close(item)
   set(of(item, 'open'), '0')
   add(of(item, 'withdrawn'), number(of(item, 'free')))
   set(of(item, 'free'), 0)
-  redis.call('ZREMRANGEBYSCORE', QUEUE, score(item, 1), score(item, TICKETS_MAX))
-  queue_lengths[item] = 0
+  redis.call('ZREMRANGEBYSCORE', WAITLIST, score(item, 1), score(item, TICKETS_MAX))
+  waitlist_lengths[item] = 0
 end
 
 local function count(code, times)
@@ -158,17 +158,17 @@ end
 
 -- The lots that lose in an earlier wave wait only for the units of that wave, and only until the next lottery
 -- opens. Their arrivals carry these limits, so that a rebuild finds them.
-local function limit_queue(line)
-  if line.queue_units then
-    set(of(line.item, 'queueUnits'), line.queue_units)
+local function limit_waitlist(line)
+  if line.waitlist_units then
+    set(of(line.item, 'queueUnits'), line.waitlist_units)
   end
-  if line.queue_ends then
-    set(of(line.item, 'queueEnds'), line.queue_ends)
+  if line.waitlist_ends then
+    set(of(line.item, 'queueEnds'), line.waitlist_ends)
   end
 end
 
 -- Returns an item whose limited queue is over at this time.
-local function item_with_queue_over(at)
+local function item_with_waitlist_over(at)
   for _, item in ipairs(items()) do
     if field(of(item, 'queueUnits')) and number(of(item, 'queueEnds')) <= at then
       return item
@@ -226,7 +226,7 @@ local function positions(admissions)
   local found = {}
   for _, it in ipairs(admissions) do
     if waits(it) then
-      found[#found + 1] = it.item .. ':' .. redis.call('ZCOUNT', QUEUE, score(it.item, 1), score(it.item, it.ticket))
+      found[#found + 1] = it.item .. ':' .. redis.call('ZCOUNT', WAITLIST, score(it.item, 1), score(it.item, it.ticket))
     end
   end
   return table.concat(found, ' ')
@@ -320,7 +320,7 @@ local function wants_too_much(item, quantity, free)
   return free > 0 and quantity > free + number(of(item, 'held'))
 end
 
-local function leave_queues(writer, person, admissions)
+local function leave_waitlists(writer, person, admissions)
   for _, admission in ipairs(admissions) do
     dequeue(person, admission.item)
     admission.change = 'LEFT'
@@ -335,26 +335,26 @@ end
 -- Takes a person out of the queue who will get no units.
 local function dismiss(writer, person, admission)
   admission.unserved = true
-  return leave_queues(writer, person, { admission })
+  return leave_waitlists(writer, person, { admission })
 end
 
-local function free_for_queue(item)
+local function free_for_waitlist(item)
   local units = tonumber(field(of(item, 'queueUnits')))
   return number(of(item, 'free')) - (units and math.max(0, number(of(item, 'quantity')) - units) or 0)
 end
 
 -- Serves each queue in order while there are enough units for the first person. People who want more units
 -- than can become free leave the queue. Serves at most `limit` people, to keep the script short.
-local function serve_queues(writer, limit)
+local function serve_waitlists(writer, limit)
   local entries = {}
   for _, item in ipairs(items()) do
-    while #entries < limit and field('state') == 'OPEN' and free_for_queue(item) > 0 do
-      local person = queue_head(item, 1)[1]
+    while #entries < limit and field('state') == 'OPEN' and free_for_waitlist(item) > 0 do
+      local person = waitlist_head(item, 1)[1]
       if not person or (#entries == 0 and is_outdated(field('run'))) then
         break
       end
       local admission = admission_of(person, item)
-      local free = free_for_queue(item)
+      local free = free_for_waitlist(item)
       local quantity = needed(tonumber(admission.quantity), admission.up_to ~= '0', free)
       local leaves = wants_too_much(item, quantity, free)
       if quantity > free and not leaves then
@@ -399,7 +399,7 @@ end
 local function follow_state(state, writer, limit)
   set('state', state)
   if state ~= 'CLOSED' then
-    return serve_queues(writer, limit)
+    return serve_waitlists(writer, limit)
   end
   redis.call('DEL', ROOM)
   return { append_entry(writer, { 'kind', 'CLOSED', 'epoch', field('epoch') }) }

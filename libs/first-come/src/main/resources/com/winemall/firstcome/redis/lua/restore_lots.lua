@@ -7,11 +7,11 @@ for i = 1, #ARGV, 2 do
   end
   for _, line in ipairs(arrival.lines) do
     -- The limited queue of this item may be over while the person still waits for another one.
-    local admission = line.queue_units and admission_of(arrival.person, line.item)
+    local admission = line.waitlist_units and admission_of(arrival.person, line.item)
     if not (admission and admission.state == 'W' and admission.arrived == arrival.draw_at) then
-      line.queue_units = nil
+      line.waitlist_units = nil
     end
-    limit_queue(line)
+    limit_waitlist(line)
   end
 end
 return {}

@@ -1,2 +1,2 @@
 -- Gives free units to the queue.
-return serve_queues(ARGV[1], tonumber(ARGV[2]))
+return serve_waitlists(ARGV[1], tonumber(ARGV[2]))

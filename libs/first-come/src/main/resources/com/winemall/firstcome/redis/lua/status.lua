@@ -24,13 +24,13 @@ for _, it in ipairs(admissions) do
   end
   has_bought = has_bought or it.sold ~= '0'
 end
-local queues = positions(admissions)
+local waitlists = positions(admissions)
 if shown then
   -- With several items, later tickets may have replaced a part of what was admitted together.
-  return { #items() == 1 and 'SAME' or 'PART', queues, pack(shown) }
+  return { #items() == 1 and 'SAME' or 'PART', waitlists, pack(shown) }
 end
-if queues ~= '' then
-  return { 'WAITING', queues }
+if waitlists ~= '' then
+  return { 'WAITING', waitlists }
 end
 if has_bought then
   return { 'OLDER' }

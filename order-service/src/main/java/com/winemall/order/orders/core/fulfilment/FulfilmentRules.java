@@ -92,7 +92,7 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
     public Outcome changeAddress(Fulfilment wanted, boolean byStaff) {
         var status = order.status();
         boolean isPaid = status == OrderStatus.PREPARING;
-        if (!isPaid && status != OrderStatus.NOTPAYED && status != OrderStatus.RESERVED) {
+        if (!isPaid && status != OrderStatus.NOTPAYED && status != OrderStatus.BACKORDERED) {
             return new Outcome.WrongStatus(order);
         }
         if (!canReachItsCustomerBy(Fulfilment.Type.DELIVERY)) {

@@ -9,19 +9,41 @@ public enum OrderOrigin {
     /// The customer was admitted to a release at once.
     ADMISSION,
     /// The customer waited in the queue of a release, and units became free.
-    QUEUE,
+    WAITLIST,
     /// The customer took a share of an allocation.
     SHARE,
     /// The customer's wish for more units of a sale was granted.
-    WISH,
+    ALLOCATION_REQUEST,
     /// The customer's lot won in a ballot, or was the next one when units came back.
     BALLOT;
+
+    /// Reads what [#toString] writes.
+    ///
+    /// @throws IllegalArgumentException for any other text
+    public static OrderOrigin of(String text) {
+        for (var origin : values()) {
+            if (origin.toString().equals(text)) {
+                return origin;
+            }
+        }
+        throw new IllegalArgumentException("unknown origin " + text);
+    }
+
+    /// Returns the name in the column `origin`. Use it instead of `name()`.
+    @Override
+    public String toString() {
+        return switch (this) {
+            case WAITLIST -> "QUEUE";
+            case ALLOCATION_REQUEST -> "WISH";
+            case CHECKOUT, STAFF, ADMISSION, SHARE, BALLOT -> name();
+        };
+    }
 
     /// Returns whether the customer may be away when the order is placed. Such an order gets the
     /// longer time to pay.
     public boolean isUnattended() {
         return switch (this) {
-            case STAFF, QUEUE, WISH, BALLOT -> true;
+            case STAFF, WAITLIST, ALLOCATION_REQUEST, BALLOT -> true;
             case CHECKOUT, ADMISSION, SHARE -> false;
         };
     }

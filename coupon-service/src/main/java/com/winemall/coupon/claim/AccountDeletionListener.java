@@ -1,0 +1,36 @@
+package com.winemall.coupon.claim;
+
+import com.winemall.contracts.Message;
+import com.winemall.contracts.Topics;
+import com.winemall.contracts.user.UserEvent;
+import com.winemall.contracts.user.UserEvent.CustomerLeft;
+import com.winemall.firstcome.admission.AccountDeletions;
+import com.winemall.starter.database.PersonalDataEraser;
+import com.winemall.starter.messaging.BatchListener;
+import java.util.List;
+import org.springframework.stereotype.Component;
+
+/// Removes former customers from the queues of campaigns.
+@Component
+class AccountDeletionListener extends BatchListener<UserEvent> {
+
+    private final AccountDeletions departures;
+    private final PersonalDataEraser eraser;
+
+    AccountDeletionListener(AccountDeletions departures, PersonalDataEraser eraser) {
+        super(Topics.USER_EVENTS, "queues");
+        this.departures = departures;
+        this.eraser = eraser;
+    }
+
+    @Override
+    public boolean listensFor(Class<? extends Message> type) {
+        return type == CustomerLeft.class;
+    }
+
+    @Override
+    protected void handle(List<UserEvent> events) {
+        departures.add(events.stream().map(event -> event.customerId().value()).toList());
+        eraser.erase(events.stream().map(UserEvent::customerId).toList());
+    }
+}

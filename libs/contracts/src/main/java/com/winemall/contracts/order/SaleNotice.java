@@ -1,0 +1,265 @@
+package com.winemall.contracts.order;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.LocalizedText;
+import com.winemall.contracts.Message;
+import com.winemall.contracts.ProductId;
+import com.winemall.contracts.SaleId;
+import com.winemall.contracts.WireName;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// An event of a customer's place in the queue of a release, or on the list of an allocation.
+///
+/// `wine` is the title of the wine that an event is about. It is absent if that is not known, or if
+/// the event is about several wines.
+public sealed interface SaleNotice extends Message {
+
+    SaleId saleId();
+
+    CustomerId customerId();
+
+    /// The number with which the customer joined the queue. A customer who joins again gets a new
+    /// one. An allocation counts its notices, and gives each one the next number.
+    long ticket();
+
+    String eventName();
+
+    @Override
+    default String key() {
+        return customerId().toString();
+    }
+
+    /// The merchant called off a sale in which the customer took part or waited.
+    ///
+    /// @param ticket 0 for the whole offer; if its other wines stay, the number of the wine, from 1
+    /// @param message the merchant's words
+    @WireName("SaleCalledOff")
+    record SaleCancelled(
+            SaleId saleId,
+            CustomerId customerId,
+            long ticket,
+            String eventName,
+            String message,
+            Instant at,
+            @Nullable LocalizedText wine)
+            implements SaleNotice {}
+
+    /// The customer joined the queue.
+    ///
+    /// @param position from 1
+    @WireName("QueueJoined")
+    record WaitlistJoined(
+            SaleId saleId,
+            CustomerId customerId,
+            long ticket,
+            String eventName,
+            long position,
+            Instant at,
+            @Nullable LocalizedText wine)
+            implements SaleNotice {}
+
+    /// The customer gets no units: the sale closed, or fewer are left than the customer wanted.
+    @WireName("QueueClosed")
+    record WaitlistClosed(
+            SaleId saleId,
+            CustomerId customerId,
+            long ticket,
+            String eventName,
+            Instant at,
+            @Nullable LocalizedText wine)
+            implements SaleNotice {}
+
+    /// Units of an allocation are the customer's until a time. Sent again for another quantity.
+    ///
+    /// @param shares one for each wine that is on offer to the customer
+    /// @param minimumBottles that the customer's order must have; absent if there is no minimum
+    /// @param message the merchant's words about the offer, if there are any
+    @WireName("AllocationOffered")
+    record AllocationOffered(
+            SaleId saleId,
+            CustomerId customerId,
+            long ticket,
+            String eventName,
+            List<OfferedShare> shares,
+            @Nullable Integer minimumBottles,
+            Instant until,
+            Instant at,
+            @Nullable String message)
+            implements SaleNotice {
+        public AllocationOffered {
+            shares = List.copyOf(shares);
+        }
+    }
+
+    /// The time to decide ends soon, and the customer has not.
+    ///
+    /// @param minimumBottles that the customer's order must have; absent if there is no minimum
+    @WireName("AllocationEnding")
+    record AllocationEnding(
+            SaleId saleId,
+            CustomerId customerId,
+            long ticket,
+            String eventName,
+            List<OfferedShare> shares,
+            @Nullable Integer minimumBottles,
+            Instant until,
+            Instant at)
+            implements SaleNotice {
+        public AllocationEnding {
+            shares = List.copyOf(shares);
+        }
+    }
+
+    /// A customer's share of one wine of an allocation.
+    ///
+    /// @param quantity 0 if the customer can only wish for some
+    /// @param price of one unit in minor units
+    /// @param packSize the bottles in one unit; absent for single bottles
+    /// @param unitMl the millilitres in one unit, for the price per litre
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record OfferedShare(
+            ProductId productId,
+            @Nullable LocalizedText wine,
+            int quantity,
+            long price,
+            @Nullable Integer packSize,
+            @Nullable Integer unitMl) {}
+
+    /// The merchant has taken the customer off the list of an allocation.
+    @WireName("AllocationWithdrawn")
+    record AllocationWithdrawn(
+            SaleId saleId,
+            CustomerId customerId,
+            long ticket,
+            String eventName,
+            Instant at,
+            @Nullable LocalizedText wine)
+            implements SaleNotice {}
+
+    /// The customer has entered a ballot, or has changed the entry.
+    ///
+    /// @param ticket `at` in microseconds since 1970, so that each change has a number of its own
+    /// @param items the wines that the entry asks for
+    /// @param receipt a compact JWS with which the customer can prove the entry
+    @WireName("BallotEntered")
+    record BallotEntered(
+            SaleId saleId,
+            CustomerId customerId,
+            long ticket,
+            String eventName,
+            List<EnteredItem> items,
+            Instant listClosesAt,
+            Instant drawAt,
+            String receipt,
+            Instant at)
+            implements SaleNotice {
+        public BallotEntered {
+            items = List.copyOf(items);
+        }
+    }
+
+    /// What an entry asks of one wine of a ballot.
+    ///
+    /// @param packSize the bottles in one unit; absent for single bottles
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record EnteredItem(@Nullable LocalizedText wine, int quantity, @Nullable Integer packSize) {}
+
+    /// The customer has withdrawn the entry to a ballot.
+    ///
+    /// @param ticket `at` in microseconds since 1970
+    @WireName("BallotEntryWithdrawn")
+    record BallotEntryWithdrawn(
+            SaleId saleId, CustomerId customerId, long ticket, String eventName, Instant at)
+            implements SaleNotice {}
+
+    /// The list of a ballot has closed, and has a line for the customer's entry.
+    ///
+    /// @param ticket 0: each customer is told once
+    /// @param listHash the SHA-256 hash of the list's last line, in hexadecimal
+    /// @param receipt a compact JWS of that hash
+    @WireName("BallotListed")
+    record BallotListed(
+            SaleId saleId,
+            CustomerId customerId,
+            long ticket,
+            String eventName,
+            String listHash,
+            Instant drawAt,
+            String receipt,
+            Instant at)
+            implements SaleNotice {}
+
+    /// The customer's lot has won nothing in the draw of a ballot.
+    ///
+    /// @param ticket 0: each customer is told once
+    /// @param until bottles that winners do not pay for go to the next lots until then
+    /// @param excluded whether staff have excluded the entry, so that it can win nothing later
+    @WireName("BallotLost")
+    record BallotLost(
+            SaleId saleId,
+            CustomerId customerId,
+            long ticket,
+            String eventName,
+            Instant until,
+            boolean excluded,
+            Instant at,
+            @Nullable LocalizedText wine)
+            implements SaleNotice {}
+
+    /// The customer's lot has won in the published result of a ballot, but bottles broke or were
+    /// sold at the counter after the list had closed, and the last places lose them.
+    ///
+    /// @param ticket the number of the wine, from 1
+    /// @param getsSome whether the customer has an order for a part of the win
+    /// @param until a lot without an order gets bottles that come back until then
+    @WireName("BallotWinReduced")
+    record BallotWinReduced(
+            SaleId saleId,
+            CustomerId customerId,
+            long ticket,
+            String eventName,
+            boolean getsSome,
+            Instant until,
+            Instant at,
+            @Nullable LocalizedText wine)
+            implements SaleNotice {}
+
+    /// Staff have excluded the customer's entry from a ballot, or have given another reason for
+    /// that.
+    ///
+    /// @param ticket `at` in microseconds since 1970
+    /// @param reason the words of staff
+    /// @param until the exclusion can be taken back until then
+    @WireName("BallotEntryExcluded")
+    record BallotEntryExcluded(
+            SaleId saleId,
+            CustomerId customerId,
+            long ticket,
+            String eventName,
+            String reason,
+            Instant until,
+            Instant at)
+            implements SaleNotice {}
+
+    /// Staff have taken the exclusion of the customer's entry back.
+    ///
+    /// @param ticket `at` in microseconds since 1970
+    @WireName("BallotEntryReadmitted")
+    record BallotEntryReadmitted(
+            SaleId saleId, CustomerId customerId, long ticket, String eventName, Instant at)
+            implements SaleNotice {}
+
+    /// An allocation has ended without a unit for the customer's wish.
+    @WireName("WishNotGranted")
+    record RequestNotGranted(
+            SaleId saleId,
+            CustomerId customerId,
+            long ticket,
+            String eventName,
+            Instant at,
+            @Nullable LocalizedText wine)
+            implements SaleNotice {}
+}

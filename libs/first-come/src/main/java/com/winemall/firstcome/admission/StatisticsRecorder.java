@@ -1,0 +1,112 @@
+package com.winemall.firstcome.admission;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.winemall.firstcome.pool.PoolStatistics;
+import com.winemall.firstcome.pool.PoolStatistics.Second;
+import com.winemall.firstcome.pool.CountPerSecond;
+import com.winemall.firstcome.postgres.JdbcPools;
+import com.winemall.firstcome.redis.PoolScripts;
+import com.winemall.starter.jobs.RetentionPolicy;
+import com.winemall.starter.jobs.RetentionPolicyProvider;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
+
+/// Counts what happens to arrivals, for each second. The scripts count in Redis; the counters are
+/// moved to PostgreSQL after a few seconds. After 90 days, a settled pool keeps only their totals.
+public class StatisticsRecorder implements RetentionPolicyProvider {
+
+    private static final Logger log = LoggerFactory.getLogger(StatisticsRecorder.class);
+    private static final Duration KEPT_IN_REDIS = Duration.ofSeconds(5);
+    private static final Duration CACHED = KEPT_IN_REDIS.multipliedBy(2);
+
+    private static final Duration KEPT_BY_SECOND = Duration.ofDays(90);
+
+    /// Instances write rows in the same order, to avoid deadlocks.
+    private static final Comparator<CountPerSecond> ORDER =
+            Comparator.comparing(CountPerSecond::at).thenComparing(CountPerSecond::code);
+
+    private static final int POOLS_CACHED_MAX = 1_000;
+
+    private final PoolScripts scripts;
+    private final JdbcPools pools;
+
+    /// What this instance has saved last.
+    private final Cache<UUID, Set<CountPerSecond>> saved =
+            Caffeine.newBuilder().maximumSize(POOLS_CACHED_MAX).expireAfterAccess(CACHED).build();
+
+    StatisticsRecorder(PoolScripts scripts, JdbcPools pools) {
+        this.scripts = scripts;
+        this.pools = pools;
+    }
+
+    /// Returns the pool's statistics. If Redis does not answer, the last few seconds are missing.
+    public PoolStatistics of(UUID poolId) {
+        List<CountPerSecond> counts = new ArrayList<>(pools.counts(poolId));
+        try {
+            counts.addAll(scripts.counts(poolId).counts());
+        } catch (DataAccessException e) {
+            log.atDebug().setCause(e).log("counters not read from Redis; using PostgreSQL");
+        }
+        Map<Instant, Map<String, Long>> seconds = new TreeMap<>();
+        for (var count : counts) {
+            seconds.computeIfAbsent(count.at(), _ -> new TreeMap<>())
+                    .merge(count.code(), count.count(), Long::max);
+        }
+        Map<String, Long> totals = new TreeMap<>(pools.earlierTotals(poolId));
+        List<Second> series = new ArrayList<>();
+        seconds.forEach((at, codes) -> {
+            codes.forEach((code, count) -> totals.merge(code, count, Long::sum));
+            series.add(new Second(at, codes));
+        });
+        return new PoolStatistics(totals, series);
+    }
+
+    /// Counts the admissions again from the rows in PostgreSQL. Before it lost the pool, Redis may
+    /// have counted admissions that were never stored.
+    public void recountAdmitted(UUID poolId) {
+        pools.recountAdmitted(poolId);
+        saved.invalidate(poolId);
+    }
+
+    @Override
+    public List<RetentionPolicy> retentionPolicies() {
+        return List.of(
+                RetentionPolicy.removedBy(
+                                (_, before, max) -> pools.sumUpCounts(before, max), KEPT_BY_SECOND)
+                        .rarely());
+    }
+
+    /// Saves new counters, and deletes those of past seconds in Redis.
+    public void save(UUID poolId) {
+        var current = scripts.counts(poolId);
+        var before = Objects.requireNonNullElseGet(saved.getIfPresent(poolId), Set::of);
+        var changed =
+                current.counts().stream()
+                        .filter(count -> !before.contains(count))
+                        .sorted(ORDER)
+                        .toList();
+        if (!changed.isEmpty()) {
+            pools.saveCounts(poolId, changed);
+            saved.put(poolId, Set.copyOf(current.counts()));
+        }
+        var over =
+                current.counts().stream()
+                        .filter(count -> count.at().isBefore(current.now().minus(KEPT_IN_REDIS)))
+                        .toList();
+        if (!over.isEmpty()) {
+            scripts.deleteCounts(poolId, over);
+        }
+    }
+}

@@ -1,0 +1,18 @@
+package com.winemall.firstcome.admission;
+
+import com.winemall.starter.jobs.PolledGauges;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/// Reports how many people wait in the queues of all pools.
+public class WaitlistGauge {
+
+    WaitlistGauge(JdbcClient jdbc, PolledGauges gauges) {
+        gauges.count(
+                "winemall.pool.waiting",
+                "people in the queues of all pools",
+                () ->
+                        jdbc.sql("select count(*) from place where state = 'WAITING'")
+                                .query(Long.class)
+                                .single());
+    }
+}

@@ -1,4 +1,0 @@
-package com.winemall.firstcome.pool;
-
-/// The highest ticket and the highest number that a pool has given out.
-public record LastGiven(long ticket, long number) {}

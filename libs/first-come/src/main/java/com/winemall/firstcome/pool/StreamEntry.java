@@ -1,0 +1,69 @@
+package com.winemall.firstcome.pool;
+
+import java.util.List;
+import java.util.UUID;
+
+/// An entry of a pool's stream: a decision of Redis that PostgreSQL has to store.
+public sealed interface StreamEntry {
+
+    UUID poolId();
+
+    /// The id in the stream.
+    String id();
+
+    /// The pool's epoch when it was decided.
+    int epoch();
+
+    /// Returns its changes of admissions.
+    default List<Changed> changes() {
+        return List.of();
+    }
+
+    /// One decision about several items of one person.
+    ///
+    /// @param changes their ids are not in the stream, and only name their refusals
+    record Together(UUID poolId, String id, int epoch, List<Changed> changes) implements StreamEntry {}
+
+    /// @param position in the queue, if the person joined it
+    /// @param unserved whether the person left because the units will not suffice
+    record Changed(
+            UUID poolId,
+            String id,
+            int epoch,
+            Change change,
+            Admission admission,
+            long position,
+            boolean unserved)
+            implements StreamEntry {
+
+        @Override
+        public List<Changed> changes() {
+            return List.of(this);
+        }
+
+        /// Units that Redis counts as unwritten until the entry is stored.
+        public int units() {
+            return change == Change.ADMITTED ? admission.quantity() : 0;
+        }
+    }
+
+    /// A lot was taken, drawn or given up.
+    ///
+    /// @param version orders the changes of lots within an epoch
+    record OfLot(String id, int epoch, long version, Lot lot) implements StreamEntry {
+
+        @Override
+        public UUID poolId() {
+            return lot.poolId();
+        }
+    }
+
+    /// The pool closed. Admissions before this entry still count.
+    record Closing(UUID poolId, String id, int epoch) implements StreamEntry {}
+
+    enum Change {
+        ADMITTED,
+        JOINED,
+        LEFT
+    }
+}

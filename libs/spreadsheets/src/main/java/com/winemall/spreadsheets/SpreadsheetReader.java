@@ -1,0 +1,75 @@
+package com.winemall.spreadsheets;
+
+import com.winemall.starter.web.BodyLimit;
+import com.winemall.starter.web.ProblemException;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.util.List;
+import java.util.zip.GZIPInputStream;
+import org.apache.poi.EncryptedDocumentException;
+import org.apache.poi.poifs.filesystem.FileMagic;
+
+/// The one reader of the files that staff upload (ADR 63). It returns the cells as texts, and
+/// [ColumnChoices] says which column is which field.
+///
+/// The format is told by the content, never by a name or a media type:
+///
+/// - An Excel workbook (`.xlsx`, `.xls`), of which the first sheet with any text is read.
+///   [CellNumbers] says how numbers and dates become texts.
+/// - Text with tabs, semicolons, commas or bars between the cells, in UTF-8, UTF-16, CP949 or
+///   Windows-1252.
+/// - Either of them compressed with gzip.
+public final class SpreadsheetReader {
+
+    /// The most rows with text that a file may have.
+    public static final int ROWS_MAX = 50_000;
+
+    private SpreadsheetReader() {}
+
+    /// Returns the rows that have any text. Cells are stripped of white space.
+    ///
+    /// @throws ProblemException `INVALID_REQUEST` with a [FileFault] if the file cannot be read
+    public static List<Row> read(byte[] file) {
+        try {
+            var content = isCompressed(file) ? decompressed(file) : file;
+            var magic = content.length == 0 ? FileMagic.UNKNOWN : FileMagic.valueOf(content);
+            if (magic == FileMagic.OOXML) {
+                return XlsxFile.read(content);
+            }
+            return magic == FileMagic.OLE2 ? XlsFile.read(content) : TextFile.read(content);
+        } catch (ProblemException e) {
+            throw e;
+        } catch (EncryptedDocumentException _) {
+            throw FileFault.PASSWORD.problem();
+        } catch (IOException | RuntimeException _) {
+            // POI reports a damaged file with many kinds of exception.
+            throw FileFault.UNREADABLE.problem();
+        }
+    }
+
+    private static boolean isCompressed(byte[] file) {
+        return file.length > 1 && file[0] == (byte) 0x1f && file[1] == (byte) 0x8b;
+    }
+
+    private static byte[] decompressed(byte[] file) throws IOException {
+        try (var in = new GZIPInputStream(new ByteArrayInputStream(file))) {
+            var content = in.readNBytes(BodyLimit.FILE_BYTES_MAX);
+            if (in.read() >= 0) {
+                throw FileFault.TOO_LARGE.problem();
+            }
+            return content;
+        }
+    }
+
+    /// @param number as a spreadsheet shows it, from 1
+    /// @param cells up to the last one that has a text
+    public record Row(int number, List<String> cells) {
+
+        /// Returns an empty text if there is no such column.
+        ///
+        /// @param column from 0
+        public String cell(int column) {
+            return column >= 0 && column < cells.size() ? cells.get(column) : "";
+        }
+    }
+}

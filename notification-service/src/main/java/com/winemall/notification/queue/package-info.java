@@ -1,7 +1,0 @@
-/// Mails to customers in the queues of sales.
-@ApplicationModule(allowedDependencies = {"content", "mail"})
-@NullMarked
-package com.winemall.notification.queue;
-
-import org.jspecify.annotations.NullMarked;
-import org.springframework.modulith.ApplicationModule;

@@ -1,0 +1,143 @@
+package com.winemall.notification.waitlist;
+
+import com.winemall.contracts.Topics;
+import com.winemall.contracts.Units;
+import com.winemall.contracts.order.SaleNotice;
+import com.winemall.notification.content.Amount;
+import com.winemall.notification.content.OfferMail;
+import com.winemall.notification.content.Quantity;
+import com.winemall.notification.mail.Addressee;
+import com.winemall.notification.mail.Mail;
+import com.winemall.notification.mail.MailListener;
+import com.winemall.notification.mail.MailRetention;
+import com.winemall.notification.mail.Mails;
+import java.util.List;
+import org.springframework.stereotype.Component;
+
+/// Writes mails to customers in the queues of sales and on the lists of allocations. Customers who
+/// are served get a mail about their order instead.
+///
+/// The message about a place in a queue is held back during a rush, so it can arrive after the
+/// queue has ended or the sale was cancelled. `OutdatedMails` finds such a mail, and relies on the
+/// format of its cause to do so.
+@Component
+class SaleMailListener extends MailListener<SaleNotice> {
+
+    private final Mails mails;
+
+    SaleMailListener(Mails mails, MailRetention retention) {
+        super(Topics.ORDER_QUEUES, "queues", retention);
+        this.mails = mails;
+    }
+
+    @Override
+    protected void handle(List<SaleNotice> events) {
+        mails.write(events.stream().map(this::mail).toList());
+    }
+
+    private static List<OfferMail.Share> shares(List<SaleNotice.OfferedShare> shares) {
+        return shares.stream()
+                .map(it ->
+                        new OfferMail.Share(
+                                it.productId(),
+                                it.wine(),
+                                it.quantity(),
+                                new Amount(it.price()),
+                                it.packSize(),
+                                it.unitMl()))
+                .toList();
+    }
+
+    private static List<OfferMail.EnteredItem> items(List<SaleNotice.EnteredItem> items) {
+        return items.stream()
+                .map(it ->
+                        new OfferMail.EnteredItem(
+                                it.wine(), new Quantity(new Units(it.quantity()), it.packSize())))
+                .toList();
+    }
+
+    private Mail mail(SaleNotice event) {
+        return new Mail(
+                mails.newId(),
+                event.saleId() + "/queue/" + event.ticket(),
+                null,
+                new Addressee.Customer(event.customerId()),
+                switch (event) {
+                    case SaleNotice.SaleCancelled it ->
+                            new OfferMail.SaleCancelled(
+                                    it.eventName(), it.message(), it.wine(), it.ticket() > 0);
+                    case SaleNotice.WaitlistJoined it ->
+                            new OfferMail.QueueJoined(
+                                    it.eventName(),
+                                    it.position(),
+                                    "/events/" + it.saleId(),
+                                    false,
+                                    it.wine());
+                    case SaleNotice.WaitlistClosed it ->
+                            new OfferMail.QueueClosed(it.eventName(), false, it.wine());
+                    case SaleNotice.AllocationOffered it ->
+                            new OfferMail.AllocationOffered(
+                                    it.eventName(),
+                                    shares(it.shares()),
+                                    it.minimumBottles(),
+                                    it.until(),
+                                    it.message());
+                    case SaleNotice.AllocationEnding it ->
+                            new OfferMail.AllocationReminder(
+                                    it.eventName(),
+                                    shares(it.shares()),
+                                    it.minimumBottles(),
+                                    it.until());
+                    case SaleNotice.AllocationWithdrawn it ->
+                            new OfferMail.AllocationWithdrawn(it.eventName(), it.wine());
+                    case SaleNotice.BallotEntered it ->
+                            new OfferMail.BallotEntered(
+                                    it.eventName(),
+                                    "/events/" + it.saleId(),
+                                    items(it.items()),
+                                    it.at(),
+                                    it.listClosesAt(),
+                                    it.drawAt(),
+                                    it.receipt());
+                    case SaleNotice.BallotEntryWithdrawn it ->
+                            new OfferMail.BallotEntryWithdrawn(
+                                    it.eventName(), "/events/" + it.saleId(), it.at());
+                    case SaleNotice.BallotListed it ->
+                            new OfferMail.BallotListed(
+                                    it.eventName(),
+                                    "/events/" + it.saleId(),
+                                    it.listHash(),
+                                    it.drawAt(),
+                                    it.receipt());
+                    case SaleNotice.BallotLost it ->
+                            new OfferMail.BallotLost(
+                                    it.eventName(),
+                                    "/events/" + it.saleId(),
+                                    it.until(),
+                                    it.excluded(),
+                                    it.wine());
+                    case SaleNotice.BallotWinReduced it ->
+                            new OfferMail.BallotWinReduced(
+                                    it.eventName(),
+                                    "/events/" + it.saleId(),
+                                    it.getsSome(),
+                                    it.until(),
+                                    it.wine());
+                    case SaleNotice.BallotEntryExcluded it ->
+                            new OfferMail.BallotEntryExcluded(
+                                    it.eventName(),
+                                    "/events/" + it.saleId(),
+                                    it.reason(),
+                                    it.until());
+                    case SaleNotice.BallotEntryReadmitted it ->
+                            new OfferMail.BallotEntryReadmitted(
+                                    it.eventName(), "/events/" + it.saleId());
+                    case SaleNotice.RequestNotGranted it ->
+                            new OfferMail.RequestNotGranted(it.eventName(), it.wine());
+                },
+                // A reminder is pointless after the end.
+                event instanceof SaleNotice.AllocationEnding it
+                        ? new Mail.Schedule(it.at(), it.until())
+                        : null);
+    }
+}

@@ -1,0 +1,7 @@
+/// Mails to customers in the queues of sales.
+@ApplicationModule(allowedDependencies = {"content", "mail"})
+@NullMarked
+package com.winemall.notification.waitlist;
+
+import org.jspecify.annotations.NullMarked;
+import org.springframework.modulith.ApplicationModule;

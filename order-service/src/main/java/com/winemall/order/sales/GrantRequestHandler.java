@@ -1,0 +1,119 @@
+package com.winemall.order.sales;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.SaleId;
+import com.winemall.contracts.WhenOutOfStock;
+import com.winemall.order.orders.PlaceOrder;
+import com.winemall.order.orders.PlaceOrderHandler;
+import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.OrderTimes;
+import com.winemall.order.orders.core.billing.LineItem;
+import com.winemall.order.orders.core.placement.OrderOrigin;
+import com.winemall.order.orders.core.placement.Placement;
+import com.winemall.order.sales.core.Sale;
+import com.winemall.order.sales.core.SaleStatus;
+import com.winemall.order.sales.core.AllocationRequest;
+import java.time.Clock;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
+
+/// Grants a customer's wish for more units with an ordinary order at the release's price. The
+/// release has returned its units by then, so the order draws from the free stock. It gets no units
+/// that are kept for the product's queue.
+@Component
+public class GrantRequestHandler {
+
+    private static final Logger log = LoggerFactory.getLogger(GrantRequestHandler.class);
+
+    private final SaleChanges changes;
+    private final AllocationRequests requests;
+
+    private final PlaceOrderHandler placing;
+    private final Clock clock;
+
+    GrantRequestHandler(SaleChanges changes, AllocationRequests requests, PlaceOrderHandler placing, Clock clock) {
+        this.changes = changes;
+        this.requests = requests;
+
+        this.placing = placing;
+        this.clock = clock;
+    }
+
+    /// @param orderId of the order to place
+    public Outcome handle(SaleId saleId, UUID requestId, int quantity, OrderId orderId) {
+        // The release is locked, so that its cancellation either sees the order or prevents it.
+        return changes.change(saleId, locked -> grant(locked.current(), requestId, quantity, orderId))
+                .orElseGet(Outcome.NotFound::new);
+    }
+
+    private Outcome grant(Sale release, UUID requestId, int quantity, OrderId orderId) {
+        var saleId = release.id();
+        if (release.cancellation() != null) {
+            return new Outcome.SaleCancelled();
+        }
+        var request = requests.lock(saleId, requestId).orElse(null);
+        if (request == null) {
+            return new Outcome.NotFound();
+        }
+        if (request.orderId() != null) {
+            return new Outcome.GrantedBefore(request.orderId());
+        }
+        if (quantity > request.quantity()) {
+            return new Outcome.TooMany(request.quantity());
+        }
+
+        if (release.status() != SaleStatus.CLOSED) {
+            return new Outcome.NotClosed();
+        }
+        var order = order(orderId, request, quantity, release);
+        if (!(placing.placeGranted(order) instanceof PlaceOrder.Outcome.Placed)) {
+            return new Outcome.Paused();
+        }
+        var granted = request.granted(quantity, orderId);
+        requests.storeDecided(List.of(granted));
+        log.atInfo()
+                .addKeyValue("saleId", saleId)
+                .addKeyValue("orderId", orderId)
+                .addKeyValue("quantity", quantity)
+                .log("wish granted");
+        return new Outcome.Granted(granted, order);
+    }
+
+    private Order order(OrderId id, AllocationRequest request, int quantity, Sale release) {
+        long price = Objects.requireNonNull(release.plan().price());
+        var terms =
+                new Placement.Terms(
+                        OrderOrigin.ALLOCATION_REQUEST,
+                        WhenOutOfStock.CANCEL,
+                        null,
+                        release.plan().paymentWindow(),
+                        0);
+        var line = LineItem.agreed(release.plan().productId(), quantity, price);
+        return Order.ofSale(
+                id, request.customerId(), List.of(line), terms, OrderTimes.STANDARD, clock.instant());
+    }
+
+    public sealed interface Outcome {
+
+        record Granted(AllocationRequest request, Order order) implements Outcome {}
+
+        /// The customer has withdrawn the wish or left, or there was none.
+        record NotFound() implements Outcome {}
+
+        record GrantedBefore(OrderId orderId) implements Outcome {}
+
+        record TooMany(int requested) implements Outcome {}
+
+        /// The release has not returned its units yet.
+        record NotClosed() implements Outcome {}
+
+        record SaleCancelled() implements Outcome {}
+
+        /// Too many orders of the customer have just ended unpaid.
+        record Paused() implements Outcome {}
+    }
+}

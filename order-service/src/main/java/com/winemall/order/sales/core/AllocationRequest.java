@@ -1,0 +1,26 @@
+package com.winemall.order.sales.core;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.SaleId;
+import java.time.Instant;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/// A customer of a release would like more units than the release allows.
+///
+/// @param granted units that were granted; absent until then
+/// @param orderId of the granted units
+public record AllocationRequest(
+        UUID id,
+        SaleId eventId,
+        CustomerId customerId,
+        int quantity,
+        Instant requestedAt,
+        @Nullable Integer granted,
+        @Nullable OrderId orderId) {
+
+    public AllocationRequest granted(int units, OrderId order) {
+        return new AllocationRequest(id, eventId, customerId, quantity, requestedAt, units, order);
+    }
+}

@@ -1,0 +1,19 @@
+package com.winemall.order.sales.web;
+
+import com.winemall.order.sales.core.Sale;
+import org.springframework.stereotype.Component;
+
+/// Chooses the handler of a customer's request by the kind of the sale. [SaleEntries] makes that
+/// choice for entries.
+@Component
+record ActionsByKind(
+        ReleaseActions releases, AllocationActions allocations, BallotActions ballots) {
+
+    CustomerActions of(Sale sale) {
+        return switch (sale.kind()) {
+            case RELEASE -> releases;
+            case ALLOCATION -> allocations;
+            case BALLOT -> ballots;
+        };
+    }
+}

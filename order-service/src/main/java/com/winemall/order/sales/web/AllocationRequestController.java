@@ -1,0 +1,288 @@
+package com.winemall.order.sales.web;
+
+import java.time.Instant;
+import com.winemall.contracts.CustomerId;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import io.swagger.v3.oas.annotations.media.Schema;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.SaleId;
+import com.winemall.order.orders.OrderWatchers;
+import com.winemall.order.orders.web.NoStaffDecision;
+import com.winemall.order.sales.GrantRequestHandler;
+import com.winemall.order.sales.GrantRequestHandler.Outcome;
+import com.winemall.order.sales.AllocationRequests;
+import com.winemall.order.sales.core.SalePlan;
+import com.winemall.order.sales.core.AllocationRequest;
+import com.winemall.order.sales.web.CustomerActions.OwnRequest;
+import com.winemall.order.shop.DataLossGate;
+import com.winemall.order.shop.Holidays;
+import com.winemall.order.shop.OpeningGate;
+import com.winemall.starter.IdGenerator;
+import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.PageOf;
+import com.winemall.starter.web.Paging;
+import com.winemall.starter.web.ProblemCodes;
+import com.winemall.starter.web.ProblemException;
+import com.winemall.starter.web.StrictBody;
+import io.swagger.v3.oas.annotations.Operation;
+import jakarta.annotation.security.RolesAllowed;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.NotNull;
+import java.time.Duration;
+import java.util.Map;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.PutMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import org.springframework.web.bind.annotation.RestController;
+
+/// Lets customers wish for more units of a sale. Staff can list the wishes of a release, and grant
+/// those that the release did not grant automatically.
+@RestController
+@RequestMapping("/api/events/{id}/wishes")
+@Tag(name = "Wish")
+class AllocationRequestController {
+
+    private static final Duration DECISION_TIMEOUT = Duration.ofSeconds(5);
+
+    private final AllocationRequests requests;
+    private final GrantRequestHandler granting;
+    private final OrderWatchers watchers;
+    private final KnownSales known;
+    private final ActionsByKind actions;
+    private final Holidays holidays;
+    private final DataLossGate dataLossGate;
+    private final OpeningGate opening;
+    private final IdGenerator ids;
+
+    AllocationRequestController(
+            AllocationRequests requests,
+            GrantRequestHandler granting,
+            OrderWatchers watchers,
+            KnownSales known,
+            ActionsByKind actions,
+            Holidays holidays,
+            DataLossGate dataLossGate,
+            OpeningGate opening,
+            IdGenerator ids) {
+        this.requests = requests;
+        this.granting = granting;
+        this.watchers = watchers;
+        this.known = known;
+        this.actions = actions;
+        this.holidays = holidays;
+        this.dataLossGate = dataLossGate;
+        this.opening = opening;
+        this.ids = ids;
+    }
+
+    @Operation(
+            summary = "Get the customer's wish",
+            description =
+                    """
+                    `quantity` is the number of units that the customer asks for beyond
+                    `perCustomer` or beyond the share. With several wines, the call is about the one
+                    in `productId`, or else about the first.
+                    """)
+    @RolesAllowed("CUSTOMER")
+    @ProblemCodes("404 EVENT_NOT_FOUND")
+    @GetMapping("/me")
+    OwnRequest mine(
+            Caller caller,
+            @PathVariable UUID id,
+            @RequestParam(required = false) @Nullable UUID productId) {
+        var sale = KnownSales.itemOf(known.offer(id), productId);
+        return actions.of(sale).requestOf(sale, caller);
+    }
+
+    @Operation(
+            summary = "Wish for more bottles",
+            description =
+                    """
+                    In a release, the customer needs an order of the event, and gets
+                    `ENTRY_NOT_FOUND` otherwise. In an allocation, all customers on the list can
+                    make an allocation request until the end. A granted request cannot change. With
+                    several wines, the call is about the one in `productId`, or else about the
+                    first.
+
+                    The units that are left when an event ends go to its requests before they go on
+                    sale. The requests get one unit each in turn, oldest first, and each becomes one
+                    order. While requests are open, the event also waits for the units of its unpaid
+                    orders. Staff grant the requests that are made later.
+                    """)
+    @RolesAllowed("CUSTOMER")
+    @NoStaffDecision
+    @ProblemCodes({
+        "403 EMAIL_NOT_CONFIRMED",
+        "403 INELIGIBLE",
+        "404 ENTRY_NOT_FOUND",
+        "404 EVENT_NOT_FOUND",
+        "409 EVENT_CLOSED",
+        "409 EVENT_NOT_OPEN",
+        "409 SHOP_CLOSED",
+        "409 SHOP_NOT_OPEN",
+        "409 WISH_GRANTED",
+        "409 WRONG_STATUS"
+    })
+    @PutMapping("/me")
+    OwnRequest wish(
+            Caller caller,
+            @PathVariable UUID id,
+            @RequestParam(required = false) @Nullable UUID productId,
+            @Valid @RequestBody NewRequest body) {
+        opening.requireOpenFor(caller);
+        holidays.requireOpen();
+        var sale = KnownSales.itemOf(known.offer(id), productId);
+        actions.of(sale).request(sale, caller, body.quantity());
+        return new OwnRequest(body.quantity(), null, null);
+    }
+
+    @Operation(
+            summary = "Withdraw the customer's wish",
+            description =
+                    """
+                    A granted allocation request cannot be withdrawn. With several wines, the call
+                    is about the one in `productId`, or else about the first.
+                    """)
+    @RolesAllowed("CUSTOMER")
+    @NoStaffDecision
+    @ProblemCodes({
+        "403 INELIGIBLE",
+        "404 EVENT_NOT_FOUND",
+        "409 EVENT_CLOSED",
+        "409 EVENT_NOT_OPEN",
+        "409 WISH_GRANTED",
+        "409 WRONG_STATUS"
+    })
+    @DeleteMapping("/me")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    void withdraw(
+            Caller caller,
+            @PathVariable UUID id,
+            @RequestParam(required = false) @Nullable UUID productId) {
+        var sale = KnownSales.itemOf(known.offer(id), productId);
+        actions.of(sale).withdrawRequest(sale, caller);
+    }
+
+    @Operation(
+            summary = "List the wishes for more bottles of a sale event",
+            description =
+                    """
+                    The oldest open allocation request comes first. With several wines, the call is
+                    about the one in `productId`, or else about the first.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes("404 EVENT_NOT_FOUND")
+    @GetMapping
+    PageOf<RequestView> all(
+            @PathVariable UUID id,
+            @RequestParam(required = false) @Nullable UUID productId,
+            @Valid Paging paging) {
+        var event = itemOfRelease(id, productId);
+        var page = requests.page(event, paging.after(), paging.offset(), paging.size());
+        return PageOf.of(page, paging, () -> requests.count(event)).map(RequestView::of);
+    }
+
+    /// Waits a few seconds for the saga, so that staff learn whether the units were still there.
+    @Operation(
+            summary = "Grant a wish",
+            description =
+                    """
+                    The customer gets an order at the event's price, and has the `paymentWindow` to
+                    pay. `WISH_GRANTED` has the `orderId`. The answer is `EVENT_NOT_CLOSED` until
+                    the event has returned its units.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes({
+        "403 CONFLICT_OF_INTEREST",
+        "404 EVENT_NOT_FOUND",
+        "404 WISH_NOT_FOUND",
+        "409 CUSTOMER_OWES_PAYMENTS",
+        "409 EVENT_NOT_CLOSED",
+        "409 NOT_ENOUGH_STOCK",
+        "409 SHOP_CLOSED",
+        "409 WISH_GRANTED",
+        "409 WRONG_STATUS",
+        "503 SELLING_STOPPED"
+    })
+    @PostMapping("/{wishId}/grant")
+    RequestView grant(
+            @PathVariable UUID id,
+            @RequestParam(required = false) @Nullable UUID productId,
+            @PathVariable UUID wishId,
+            @Valid @RequestBody NewRequest body) {
+        holidays.requireOpen();
+        dataLossGate.requireSelling();
+        var orderId = new OrderId(ids.next());
+        try (var watch = watchers.watch(orderId)) {
+            return switch (granting.handle(
+                    itemOfRelease(id, productId), wishId, body.quantity(), orderId)) {
+                case Outcome.Granted(var request, var order) -> {
+                    if (watch.await(DECISION_TIMEOUT, order).status().isEnded()) {
+                        throw new ProblemException(
+                                SaleProblem.NOT_ENOUGH_STOCK,
+                                "The units are sold, or kept for the queue");
+                    }
+                    yield RequestView.of(request);
+                }
+                case Outcome.NotFound _ ->
+                        throw new ProblemException(
+                                SaleProblem.WISH_NOT_FOUND,
+                                "The customer may have withdrawn the wish or left");
+                case Outcome.GrantedBefore(var before) ->
+                        throw new ProblemException(
+                                SaleProblem.WISH_GRANTED,
+                                "The wish has the order " + before,
+                                Map.of("orderId", before));
+                case Outcome.TooMany(var requested) ->
+                        throw ProblemException.invalid("quantity", "must be at most " + requested);
+                case Outcome.NotClosed _ ->
+                        throw new ProblemException(
+                                SaleProblem.EVENT_NOT_CLOSED,
+                                "Requests are granted from what the event has left");
+                case Outcome.SaleCancelled _ ->
+                        throw new ProblemException(
+                                SaleProblem.WRONG_STATUS, "The event was called off");
+                case Outcome.Paused _ ->
+                        throw new ProblemException(
+                                SaleProblem.CUSTOMER_OWES_PAYMENTS,
+                                "Too many orders of the customer have just ended unpaid. Try again later");
+            };
+        }
+    }
+
+    private SaleId itemOfRelease(UUID id, @Nullable UUID productId) {
+        return known.item(known.release(id).id().value(), productId).id();
+    }
+
+    /// Units that a customer wishes for, or that staff grant.
+    @Schema(name = "NewWish")
+    record NewRequest(@NotNull @Min(1) @Max(SalePlan.PER_CUSTOMER_MAX) Integer quantity)
+            implements StrictBody {}
+
+    /// An [AllocationRequest] with the names of the HTTP API.
+    @Schema(name = "Wish")
+    record RequestView(
+            UUID id,
+            SaleId eventId,
+            CustomerId customerId,
+            int quantity,
+            Instant wishedAt,
+            @Nullable Integer granted,
+            @Nullable OrderId orderId) {
+
+        static RequestView of(AllocationRequest it) {
+            return new RequestView(it.id(), it.eventId(), it.customerId(), it.quantity(), it.requestedAt(), it.granted(), it.orderId());
+        }
+    }
+}

@@ -1,0 +1,34 @@
+package com.winemall.order.sales.web;
+
+import io.swagger.v3.oas.annotations.media.Schema;
+import com.winemall.contracts.OrderId;
+import com.winemall.order.sales.core.Sale;
+import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.ProblemException;
+import org.jspecify.annotations.Nullable;
+
+/// What a customer can ask of one sale. A release answers through its pool, an allocation through
+/// its list, and a ballot through its entries. All methods throw a [ProblemException] if the
+/// request is refused.
+interface CustomerActions {
+
+    EntryView entryOf(Sale sale, Caller caller);
+
+    void leave(Sale sale, Caller caller);
+
+    /// Gives up one wine of an offer, and keeps the others.
+    default void leaveItem(Sale item, Caller caller) {
+        throw ProblemException.invalid("productId", "must be absent for this kind of event");
+    }
+
+    OwnRequest requestOf(Sale sale, Caller caller);
+
+    void request(Sale sale, Caller caller, int quantity);
+
+    void withdrawRequest(Sale sale, Caller caller);
+
+    /// @param quantity 0 without a wish
+    /// @param orderId the last order that was placed for it
+    @Schema(name = "OwnWish")
+    record OwnRequest(int quantity, @Nullable Integer granted, @Nullable OrderId orderId) {}
+}

@@ -1,0 +1,90 @@
+import { useState } from "preact/hooks";
+import { apiPath } from "../../common/apiPath";
+import { releaseTexts } from "../../messages/later";
+import type { OwnRequest } from "../../common/api";
+import { Change } from "../../common/Change";
+import { Failure } from "../../common/Failure";
+import { Field } from "../../common/Field";
+import { call } from "../../common/session";
+import { useAction } from "../../common/useAction";
+import { useLoaded } from "../../common/useLoaded";
+
+type Props = {
+  /** The bottles in one unit of the wine. */
+  pack: number;
+
+  event: string;
+  /** Names the wine if the offer has several. */
+  productId?: string;
+  detail?: string;
+  /** Whether the customer has just entered for the first time, and so cannot have a wish yet. */
+  isNew?: boolean;
+};
+
+/**
+ * Lets the customer say how many more bottles they would like. Staff grant them after the release.
+ */
+export function RequestMore({ event, productId, detail, isNew, pack }: Props) {
+  const path = apiPath("/api/events/{id}/wishes/me", {
+    id: event,
+    ...(productId && { productId }),
+  });
+  const [mayExist, setMayExist] = useState(!isNew);
+  const loaded = useLoaded(mayExist ? path : undefined);
+  const request: OwnRequest | undefined = loaded.data ?? (isNew ? { quantity: 0 } : undefined);
+  const reload = async () => (mayExist ? loaded.reload() : setMayExist(true));
+  const { isBusy, problem, run } = useAction();
+  const text = releaseTexts.request;
+  if (!request) return null;
+  if (request.orderId) {
+    return (
+      <p>
+        {text.granted({ count: request.granted!, pack })}{" "}
+        <a href={`/orders/${request.orderId}`}>{text.order}</a>
+      </p>
+    );
+  }
+  const withdraw = async () => {
+    await call("DELETE", path);
+    await reload();
+  };
+  if (request.quantity > 0) {
+    return (
+      <div class="stack">
+        <p>{text.noted({ count: request.quantity, pack })}</p>
+        <Failure of={problem} />
+        <div class="row">
+          <button
+            class="button"
+            type="button"
+            aria-disabled={isBusy}
+            onClick={() => void run(withdraw)}
+          >
+            {text.withdraw}
+          </button>
+        </div>
+      </div>
+    );
+  }
+  return (
+    <Change
+      title={text.title}
+      button={text.send}
+      action={async ({ quantity }) => {
+        await call("PUT", path, { body: { quantity: Number(quantity) } });
+        await reload();
+      }}
+    >
+      <p class="soft">{detail ?? text.detail({ pack })}</p>
+      <Field
+        label={text.more({ pack })}
+        name="quantity"
+        type="number"
+        min={1}
+        max={999}
+        defaultValue="1"
+        required
+      />
+    </Change>
+  );
+}

@@ -1,0 +1,8 @@
+/// Stock that a till or staff report in a call or a file, as differences or as a count (ADR 88).
+/// Begin with `UpdateStockHandler`.
+@ApplicationModule(allowedDependencies = {"catalogue", "stock"})
+@NullMarked
+package com.winemall.product.pointofsale;
+
+import org.jspecify.annotations.NullMarked;
+import org.springframework.modulith.ApplicationModule;

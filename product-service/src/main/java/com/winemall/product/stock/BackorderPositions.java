@@ -1,0 +1,40 @@
+package com.winemall.product.stock;
+
+import com.winemall.starter.jobs.PollingJob;
+import com.winemall.starter.messaging.outbox.Outbox;
+import java.time.Duration;
+import org.springframework.stereotype.Component;
+
+/// Tells orders that are queued for stock their new positions.
+@Component
+class BackorderPositions implements PollingJob {
+
+    private final Stocks stocks;
+    private final Outbox outbox;
+
+    BackorderPositions(Stocks stocks, Outbox outbox) {
+        this.stocks = stocks;
+        this.outbox = outbox;
+    }
+
+    @Override
+    public String jobName() {
+        return "queue-positions";
+    }
+
+    @Override
+    public Duration interval() {
+        return Duration.ofMillis(500);
+    }
+
+    @Override
+    public int handleDue(int max) {
+        var moved = stocks.updatePositions(max);
+        outbox.add(
+                moved.stream()
+                        .map(ReservationReplies::ofWaiting)
+                        .map(StockReplies::outgoing)
+                        .toList());
+        return moved.size();
+    }
+}

@@ -1,0 +1,60 @@
+package com.winemall.product.stock;
+
+import com.winemall.contracts.CancelReason;
+import com.winemall.contracts.reply.StockReply;
+import com.winemall.product.stock.Hold.State;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Gives free units to queued orders and to planned sales, first come, first served.
+final class BackorderQueue {
+
+    private final Shortages shortages;
+    private final Instant now;
+    private final OrderHolds holds;
+    private final Earmarks earmarks;
+    private final List<StockReply> announcements = new ArrayList<>();
+
+    BackorderQueue(Shortages shortages, Instant now, OrderHolds holds, Earmarks earmarks) {
+        this.shortages = shortages;
+        this.earmarks = earmarks;
+        this.now = now;
+        this.holds = holds;
+    }
+
+    /// Paid orders that are short come before the queue. Stops at the first order that wants more
+    /// than there is.
+    void serve(Stock stock) {
+        shortages.settle(stock);
+        for (var head = stock.head(); head != null; head = stock.head()) {
+            if (!(head.state() instanceof State.Waiting waiting)) {
+                throw new IllegalStateException(head + " is in the queue, but not WAITING");
+            }
+            earmarks.fill(stock, waiting.sequence());
+            boolean tooLate = !now.isBefore(waiting.waitUntil());
+            if (!tooLate && head.quantity() > stock.free()) {
+                return;
+            }
+            stock.removeBackorder(head);
+            Hold next;
+            if (tooLate) {
+                next = head.to(new State.Refused(CancelReason.WAIT_EXPIRED, stock.free()));
+            } else {
+                stock.holdForBackorder(head.quantity());
+                next = head.served(stock, now.plus(waiting.holdWhenServed()));
+            }
+            holds.put(next);
+            announcements.add(ReservationReplies.ofBackorder(next, stock));
+        }
+        // The other sales get units only when the queue is empty, because queued orders that are
+        // not loaded may have come before them.
+        if (stock.waiting() == 0) {
+            earmarks.fill(stock, Long.MAX_VALUE);
+        }
+    }
+
+    List<StockReply> announcements() {
+        return announcements;
+    }
+}

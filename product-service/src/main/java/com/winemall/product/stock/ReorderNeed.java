@@ -1,0 +1,8 @@
+package com.winemall.product.stock;
+
+import com.winemall.contracts.ProductId;
+
+/// A product that runs low.
+///
+/// @param quantity to order from the factory
+public record ReorderNeed(ProductId productId, int quantity) {}

@@ -1,8 +1,0 @@
-package com.winemall.product.stock;
-
-import com.winemall.contracts.ProductId;
-
-/// A product that runs low.
-///
-/// @param quantity to order from the factory
-public record Shortfall(ProductId productId, int quantity) {}

@@ -1,0 +1,37 @@
+package com.winemall.product.stock;
+
+import com.winemall.contracts.ProductId;
+import org.jspecify.annotations.Nullable;
+
+/// A change of the units on hand.
+///
+/// @param quantity negative when units were sold or written off
+/// @param reference unique for a product and kind
+/// @param reason of a correction
+public record StockMovement(
+        ProductId productId, Kind kind, int quantity, String reference, @Nullable String reason) {
+
+    /// Begins the reference of units that have left the shop although the books did not have them.
+    public static final String FOUND = "found/";
+
+    StockMovement(ProductId productId, Kind kind, int quantity, String reference) {
+        this(productId, kind, quantity, reference, null);
+    }
+
+    static StockMovement of(Hold hold, Kind kind, int quantity) {
+        return new StockMovement(hold.productId(), kind, quantity, hold.orderId().toString());
+    }
+
+    public enum Kind {
+        INITIAL,
+        RECEIVED,
+        SOLD,
+        RETURNED,
+        CORRECTED,
+        /// The units were sold at the counter.
+        COUNTER,
+        /// Paid orders gave up these units for the counter, or got them back if the quantity is
+        /// negative.
+        SHORT
+    }
+}

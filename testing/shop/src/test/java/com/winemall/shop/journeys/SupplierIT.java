@@ -1,0 +1,83 @@
+package com.winemall.shop.journeys;
+
+import static com.winemall.shop.Shop.eventually;
+import static com.winemall.shop.Stock.available;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.winemall.shop.LoggedErrors;
+import com.winemall.shop.Wine;
+import java.time.Duration;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+
+@DisplayName("Replenishing from the factory")
+class SupplierIT extends Journey {
+
+    private static final int REORDERED = 6;
+
+    private final String stockManager = "cellar-" + UUID.randomUUID() + "@example.com";
+
+    @Test
+    void the_factory_fails_twice_and_its_delivery_then_serves_the_queue() {
+        tellSupplier("/behaviour", Map.of("failNext", 2));
+        tellSupplier("/production", Map.of("time", "PT1H"));
+        var wine = sellOut();
+        var waiting = shop.newShopper().backorder(wine);
+
+        assertThat(retryUntil("ORDERED", wine).get("attempts").asInt()).isEqualTo(3);
+        tellSupplier("/production", Map.of("time", "PT0S"));
+
+        waiting.pay();
+        merchant.awaitStock(wine, available(REORDERED - 1));
+    }
+
+    @Test
+    void the_stock_manager_gets_a_mail_when_the_factory_stays_down() {
+        tellSupplier("/behaviour", Map.of("down", true));
+        var wine = sellOut();
+
+        retryUntil("FAILED", wine);
+
+        shop.awaitMails(stockManager, "REPLENISHMENT_FAILED");
+        assertThat(LoggedErrors.take())
+                .singleElement()
+                .asString()
+                .endsWith("replenishment request failed");
+    }
+
+    private Wine sellOut() {
+        var reordering =
+                Map.of(
+                        "reorderPoint",
+                        0,
+                        "reorderQuantity",
+                        REORDERED,
+                        "stockManagerEmail",
+                        stockManager);
+        var wine = merchant.addWine(1, reordering);
+        shop.newShopper().buy(wine, 1);
+        return wine;
+    }
+
+    /// Lets time pass until the request to the factory has this status, and returns the request.
+    private JsonNode retryUntil(String status, Wine wine) {
+        return eventually()
+                .until(
+                        () -> {
+                            shop.advanceClock(Duration.ofSeconds(2));
+                            return merchant.read("/api/replenishments?productId=" + wine.id())
+                                    .at("/content/0");
+                        },
+                        request -> request.path("status").asString("").equals(status));
+    }
+
+    private void tellSupplier(String path, Map<String, ?> change) {
+        var supplier = shop.simulator("factory");
+        var before = supplier.get(path, null).expect(200).body();
+        supplier.put(path, null, change).expect(200);
+        merchant.afterTest(() -> supplier.put(path, null, before).expect(200));
+    }
+}

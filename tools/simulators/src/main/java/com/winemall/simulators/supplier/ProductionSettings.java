@@ -1,0 +1,25 @@
+package com.winemall.simulators.supplier;
+
+import com.winemall.simulators.web.InvalidParameter;
+import java.time.Duration;
+
+/// @param time to produce one delivery
+/// @param parts number of deliveries of an order
+/// @param twice repeats each delivery after it was accepted
+record ProductionSettings(Duration time, int parts, boolean twice) {
+
+    private static final Duration TIME_MAX = Duration.ofHours(1);
+    private static final int PARTS_MAX = 100;
+
+    static final ProductionSettings DEFAULT =
+            new ProductionSettings(Duration.ofSeconds(2), 1, false);
+
+    ProductionSettings {
+        InvalidParameter.unless(
+                !time.isNegative() && time.compareTo(TIME_MAX) <= 0,
+                "time",
+                "must be from PT0S to " + TIME_MAX);
+        InvalidParameter.unless(
+                parts >= 1 && parts <= PARTS_MAX, "parts", "must be from 1 to " + PARTS_MAX);
+    }
+}

@@ -1,0 +1,5 @@
+/// The factory: takes production orders and delivers them.
+@NullMarked
+package com.winemall.simulators.supplier;
+
+import org.jspecify.annotations.NullMarked;
