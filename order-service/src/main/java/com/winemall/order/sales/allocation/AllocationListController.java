@@ -1,5 +1,6 @@
 package com.winemall.order.sales.allocation;
 
+import io.swagger.v3.oas.annotations.tags.Tag;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.winemall.contracts.CustomerId;
 import com.winemall.order.sales.Allocations;
@@ -33,22 +34,21 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBody;
 
-/// Shows staff the list of an allocation, and its log.
+/// Shows staff the list of an allocation, as JSON or as a file.
 @RestController
 @RequestMapping("/api/events/{id}/allocations")
-class ListController {
+@Tag(name = "List")
+class AllocationListController {
 
     private static final String CSV = "text/csv";
     private static final List<String> COLUMNS_OF_A_WINE =
             List.of("quantity", "taken", "declined", "wished", "granted", "given", "paid");
 
-    private final Allocations allocations;
     private final Sales sales;
     private final KnownSales known;
     private final Members members;
 
-    ListController(Allocations allocations, Sales sales, KnownSales known, Members members) {
-        this.allocations = allocations;
+    AllocationListController(Sales sales, KnownSales known, Members members) {
         this.sales = sales;
         this.known = known;
         this.members = members;
@@ -144,29 +144,6 @@ class ListController {
                     it.paid());
         }
         return cells;
-    }
-
-    /// Lists the log of the allocation, the newest entry first.
-    @Operation(
-            summary = "List what has happened in an allocation",
-            description =
-                    """
-                    The newest entry comes first. With several wines, the call is about the one in
-                    `productId`, or else about the first.
-                    """)
-    @RolesAllowed("ADMIN")
-    @ProblemCodes("404 EVENT_NOT_FOUND")
-    @GetMapping("/log")
-    PageOf<LoggedAction> log(
-            @PathVariable UUID id,
-            @RequestParam(required = false) @Nullable UUID productId,
-            @Valid Paging paging) {
-        paging.refuseAfter();
-        var allocation = KnownSales.itemOf(known.allocation(id), productId);
-        return PageOf.of(
-                allocations.log(allocation.id(), paging.offset(), paging.size()),
-                paging,
-                () -> allocations.countLog(allocation.id()));
     }
 
     /// @param email absent for a former customer
