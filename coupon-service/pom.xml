@@ -9,7 +9,7 @@
 
   <artifactId>coupon-service</artifactId>
   <name>coupon-service</name>
-  <description>Coupon campaigns, coupons and the queue for them</description>
+  <description>Coupon campaigns, coupons and the waitlist for them</description>
 
   <dependencies>
     <dependency>

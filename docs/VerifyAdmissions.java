@@ -60,8 +60,8 @@ void checkHashes(String event, List<String> lines) throws Exception {
     }
 }
 
-/// Each wine has its own queue. So the order holds among the admissions of each wine, and among all
-/// that did not wait.
+/// Each wine has its own waitlist. So the order holds among the admissions of each wine, and among
+/// all that did not wait.
 ///
 /// @param secret empty for an event from before there were secrets
 void checkOrder(List<String> admissions, String secret) throws Exception {

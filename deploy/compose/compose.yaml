@@ -168,7 +168,7 @@ services:
       start_interval: 1s
     networks: [mall]
 
-  # Simulates Amazon SES (and shows the mails), the factory and the payment provider. It runs only if .env has the lines
+  # Simulates Amazon SES (and shows the mails), the supplier and the payment provider. It runs only if .env has the lines
   # of simulators.env.
   simulators:
     <<: *container

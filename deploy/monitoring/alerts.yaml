@@ -344,7 +344,7 @@ groups:
   - name: stock
     rules:
       - alert: HoldsOverdue
-        # Expired holds do not count, but queues are served only when the holds are removed.
+        # Expired holds do not count, but backorders are filled only when the holds are removed.
         expr: max(winemall_stock_holds_overdue) > 0
         for: 2m
         labels:
@@ -359,8 +359,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "The factory does not respond"
-          runbook_url: docs/runbook.md#the-factory-takes-no-orders
+          summary: "The supplier does not respond"
+          runbook_url: docs/runbook.md#the-supplier-takes-no-orders
   - name: mails
     rules:
       - alert: MailsOld

@@ -10,7 +10,7 @@
 
   <artifactId>first-come</artifactId>
   <name>first-come</name>
-  <description>N units, people in the order of their arrival, one queue: decided in Redis, kept in PostgreSQL</description>
+  <description>N units, people in the order of their arrival, one waitlist: decided in Redis, kept in PostgreSQL</description>
 
   <dependencies>
     <dependency>

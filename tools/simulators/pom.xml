@@ -10,7 +10,7 @@
 
   <artifactId>simulators</artifactId>
   <name>simulators</name>
-  <description>Simulators of Amazon SES, the factory, the payment provider and the beacon drand</description>
+  <description>Simulators of Amazon SES, the supplier, the payment provider and the beacon drand</description>
 
   <dependencies>
     <dependency>

@@ -1,7 +1,7 @@
 # A trial has its own PostgreSQL, Kafka, Valkey and secrets, the simulators, and one instance of each
 # service. It needs no other value, and uninstalling it deletes its data.
 trial: false
-# Simulates payments, the age check, mail and the factory in a shop that uses your servers.
+# Simulates payments, the age check, mail and the supplier in a shop that uses your servers.
 simulators: false
 
 image:

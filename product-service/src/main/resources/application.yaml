@@ -12,5 +12,5 @@ resilience4j.circuitbreaker.instances.factory:
   failure-rate-threshold: 60
   wait-duration-in-open-state: 3s
   permitted-number-of-calls-in-half-open-state: 2
-  # The factory answered: it does not want this order.
+  # The supplier answered: it does not want this order.
   ignore-exceptions: org.springframework.web.client.HttpClientErrorException

@@ -1,6 +1,6 @@
 {{- $shop := include "winemall.shop" . | fromJson }}
 {{- if $shop.simulators }}
-# Simulators of Amazon SES, the factory and the payment provider.
+# Simulators of Amazon SES, the supplier and the payment provider.
 apiVersion: v1
 kind: Service
 metadata:

@@ -484,7 +484,7 @@ tests:
         eval_time: 10m
         exp_alerts:
           - exp_labels: {severity: warning}
-            exp_annotations: {summary: "The factory does not respond"}
+            exp_annotations: {summary: "The supplier does not respond"}
 
   - name: "MailsOld: a mail keeps waiting"
     interval: 1m

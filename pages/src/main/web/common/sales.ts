@@ -10,7 +10,7 @@ export type Sales = { release?: SaleEvent | undefined; share?: OwnAllocation | u
 
 /**
  * Whether a customer may still get bottles from a release. Even a sold-out release may have a
- * queue, or bottles for a later tier.
+ * waitlist, or bottles for a later tier.
  */
 const hasChances = ({ status, waitingLine, tiers, ballot }: SaleEvent) =>
   ballot?.stage === "DRAWN"

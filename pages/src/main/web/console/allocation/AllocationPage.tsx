@@ -49,7 +49,7 @@ export function AllocationPage({ id }: { id: string }) {
   const loaded = useLoaded(apiPath("/api/allocations/{id}", { id }), ({ status }) =>
     status === "ALLOTTING" ? 500 : 5_000,
   );
-  // Only the sale event says whether the allocation was called off.
+  // Only the sale event says whether the allocation was cancelled.
   const event = useLoaded(apiPath("/api/events/{id}", { id }), ({ calledOff }) =>
     calledOff ? undefined : 5_000,
   );

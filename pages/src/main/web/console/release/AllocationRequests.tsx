@@ -11,8 +11,8 @@ import { text } from "../text";
 import { CustomerLink } from "../customer/CustomerLink";
 
 /**
- * Lists the customers who asked for more bottles. After the sale's end, staff can grant the wishes
- * that are still open.
+ * Lists the customers who asked for more bottles. After the sale's end, staff can grant the
+ * allocation requests that are still open.
  */
 export function AllocationRequests({ of, item }: { of: string; item: EventItem }) {
   const { productId } = item;

@@ -12,7 +12,7 @@ import { useWine } from "./useWine";
 type Props = {
   /** The id of a release or an allocation. */
   of: string;
-  /** The only wine that is called off. */
+  /** The only wine that is cancelled. */
   productId?: string;
   title: string;
   /** What happens to its orders, customers and bottles. */
@@ -36,7 +36,7 @@ export const CancelSaleButton = ({ of, productId, title, detail, reload }: Props
   </ConfirmButton>
 );
 
-/** Calls off one wine of an offer. */
+/** Cancels one wine of an offer. */
 export function CancelWine(props: Required<Pick<Props, "of" | "productId" | "reload">>) {
   const wine = useWine(props.productId);
   if (!wine) return null;
@@ -45,8 +45,8 @@ export function CancelWine(props: Required<Pick<Props, "of" | "productId" | "rel
 }
 
 /**
- * Shows how many orders of a called-off sale have been cancelled, and lists those that had already
- * been shipped.
+ * Shows how many orders of a cancelled sale have ended, and lists those that had already been
+ * shipped.
  */
 export function CancellationProgress({ of, productId }: Pick<Props, "of" | "productId">) {
   const { data } = useLoaded(

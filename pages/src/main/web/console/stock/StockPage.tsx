@@ -89,7 +89,7 @@ function WineLink({ id }: { id: string }) {
   return <a href={`${paths.stock}/${id}`}>{wine ? titleOf(wine) : text.wine}</a>;
 }
 
-/** The requests to the factory. */
+/** The requests to the supplier. */
 export const Replenishments = ({ of, span }: { of?: string; span: number }) => (
   <Rows
     title={text.supplierOrders}

@@ -106,7 +106,7 @@ function Offer({ campaign, reload, onClaim, onCoupon }: OfferProps) {
       ? apiPath("/api/coupon-campaigns/{campaignId}/claims/me", { campaignId: campaign.id })
       : undefined,
   );
-  /** The claim is null once the customer has left the queue. */
+  /** The claim is null once the customer has left the waitlist. */
   const [answer, setClaim] = useState<Claim | null>();
   const current = answer === undefined ? claim.data : answer;
   const { isBusy, problem, run } = useAction();

@@ -6,7 +6,10 @@ import type { Offered } from "./choice";
 
 type Props = { event: string; items: Offered[]; detail?: string };
 
-/** The wishes for the wines of an offer. Each needs a request, so they are loaded when unfolded. */
+/**
+ * The allocation requests for the wines of an offer. Each needs a request, so they are loaded when
+ * unfolded.
+ */
 export function AllocationRequests({ items, ...request }: Props) {
   const [isOpen, setOpen] = useState(false);
   return (

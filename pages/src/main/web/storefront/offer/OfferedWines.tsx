@@ -15,7 +15,7 @@ type Props<Item> = {
   items: Item[];
   /** Without a choice, the list has no fields. */
   choice?: Choice | undefined;
-  /** Renders the state of a wine that has not been called off. */
+  /** Renders the state of a wine that has not been cancelled. */
   children: (item: Item) => ComponentChildren;
 };
 

@@ -43,7 +43,7 @@ export function SeveralWines(props: OfferProps) {
   // The button is below the wines, and its result is shown above them.
   useEffect(() => void (entry && scrollTo(0, 0)), [entry?.outcome]);
 
-  // Only the first order after a click is compared with the choice. Later ones come from queues.
+  // Only the first order after a click is compared with the choice. Later ones come from waitlists.
   const [firstOrder, setFirstOrder] = useRemembered(`first-order:${event.id}`, "");
   useEffect(() => {
     if (entry?.orderId && !firstOrder) setFirstOrder(entry.orderId);

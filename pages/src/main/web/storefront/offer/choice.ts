@@ -7,7 +7,10 @@ export type Offered = {
   price: number;
   /** The most units that the customer can choose. */
   limit: number;
-  /** The units that are left, if they can run out. A customer may choose more, and queue. */
+  /**
+   * The units that are left, if they can run out. A customer may choose more, and join the
+   * waitlist.
+   */
   left?: number;
   /** The units in other customers' unpaid orders, which may still come back. */
   unpaid?: number;

@@ -7,7 +7,7 @@ import { Failure } from "../../common/Failure";
 import { useAction } from "../../common/useAction";
 import type { OrderProps } from "./OrderProps";
 
-/** Moves the payment deadline, unless other orders are queued for the wine. */
+/** Moves the payment deadline, unless there are backorders for the wine. */
 export function MoreTimeButton({ order, reload }: OrderProps) {
   const { isBusy, problem, run } = useAction();
   const text = messages.status.toPay;

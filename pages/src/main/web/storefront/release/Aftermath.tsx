@@ -11,7 +11,7 @@ type Props = { event: SaleEvent; data: Statistics; pack: number };
 export function Aftermath({ event, data, pack }: Props) {
   const text = aftermathTexts;
   const { requests = 0, admitted = 0, paid = 0 } = data;
-  // A lottery that was called off has lots, but no admissions.
+  // A lottery that was cancelled has lots, but no admissions.
   const check = (admitted > 0 || isDrawn(event)) && <ReceiptCheck event={event} />;
   if (requests === 0) return <>{check}</>;
   const start = Date.parse(event.startsAt);

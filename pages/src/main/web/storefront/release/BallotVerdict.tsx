@@ -92,7 +92,7 @@ function Bottles({ of: { outcomes }, wines }: Props<Verified>) {
   );
 }
 
-/** A wine that is called off has a line for each of its orders, so equal lines are added up. */
+/** A wine that is cancelled has a line for each of its orders, so equal lines are added up. */
 function summed(lines: Outcome[]) {
   const sums = new Map<string, Outcome>();
   for (const line of lines) {

@@ -17,7 +17,10 @@ type Props = {
   /** Names the wine if the offer has several. */
   productId?: string;
   detail?: string;
-  /** Whether the customer has just entered for the first time, and so cannot have a wish yet. */
+  /**
+   * Whether the customer has just entered for the first time, and so cannot have an allocation
+   * request yet.
+   */
   isNew?: boolean;
 };
 

@@ -14,7 +14,7 @@ import { itemsOf } from "../../common/sales";
 /** The event may open up to this many milliseconds after its start. */
 const OPENS_WITHIN = 10_000;
 
-/** Changes of position are pushed only to this many customers at the front of the queue. */
+/** Changes of position are pushed only to this many customers at the front of the waitlist. */
 const POSITIONS_SENT = 200;
 
 const POSITION_PACE = 20_000;
@@ -102,7 +102,7 @@ export function useEntry(
       if (change?.status === "WAITING" && change.position) {
         setEntered({ outcome: "WAITING", position: change.position });
       } else if (change?.status === "LEFT" && entry?.outcome === "WAITING" && !wantsMore) {
-        // The whole queue leaves when the release closes, and there is no entry to ask for.
+        // The whole waitlist leaves when the release closes, and there is no entry to ask for.
         setEntered(null);
       } else {
         void run(find);
@@ -123,7 +123,9 @@ export function useEntry(
   };
 }
 
-/** The customer's position in the queue in which they are furthest back, or 0 if they are in none. */
+/**
+ * The customer's position on the waitlist where they are furthest back, or 0 if they are in none.
+ */
 const lastPosition = (entry: Entry | undefined) =>
   Math.max(
     entry?.outcome === "WAITING" ? entry.position : 0,

@@ -81,7 +81,7 @@ function sortable(instant: string) {
 
 /**
  * Whether the admissions are in the order of arrival, and those with the same time in the order
- * that the lottery gave them. Each wine has its own queue, so this holds among the admissions of
+ * that the lottery gave them. Each wine has its own waitlist, so this holds among the admissions of
  * each wine, and among all that did not wait.
  */
 async function isInOrder(admissions: Omit<Admission, "previous">[], secret: string | undefined) {

@@ -6,7 +6,7 @@ import { isDrawn } from "../../common/lottery";
 import { PerLitre } from "../../common/Price";
 import { itemsOf } from "../../common/sales";
 
-/** Leads from a wine to its release, which has a price and a queue of its own. */
+/** Leads from a wine to its release, which has a price and a waitlist of its own. */
 export const ReleaseBox = ({ release, wine }: { release: SaleEvent; wine: Wine }) => (
   <div class="buy-box stack">
     <p>

@@ -10,8 +10,8 @@ const FAULTS = {
   KILL: t('Kill', '강제 종료'),
   START: t('Start', '시작'),
   CUT_OFF: t('Cut off for 30 s', '30초 동안 끊기'),
-  SLOW_SUPPLIER: t('Slow the factory', '공장 늦추기'),
-  FAST_SUPPLIER: t('Speed the factory up', '공장 되돌리기'),
+  SLOW_SUPPLIER: t('Slow the supplier', '공급처 늦추기'),
+  FAST_SUPPLIER: t('Speed the supplier up', '공급처 되돌리기'),
   DECLINE_CARDS: t('Decline cards', '카드 거절하기'),
   ACCEPT_CARDS: t('Accept cards', '카드 승인하기'),
 };
@@ -27,7 +27,7 @@ const STATES = {
 
 const NAMES = {
   'all-in-one': t('all services', '모든 서비스'),
-  simulators: t('factory and mailbox', '공장과 메일함'),
+  simulators: t('supplier and mailbox', '공급처와 메일함'),
   payments: t('payment provider', '결제 회사'),
 };
 

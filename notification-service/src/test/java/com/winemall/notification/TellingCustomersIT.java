@@ -239,7 +239,7 @@ class TellingCustomersIT {
     }
 
     @Test
-    void a_deleted_release_is_called_off_and_takes_no_further_request() {
+    void a_deleted_release_is_cancelled_and_takes_no_further_request() {
         var asked = customer();
         askForReminder(asked);
 
@@ -386,7 +386,7 @@ class TellingCustomersIT {
     }
 
     @Test
-    void waiting_mails_follow_a_change_of_the_wine_and_stop_when_the_release_is_called_off() {
+    void waiting_mails_follow_a_change_of_the_wine_and_stop_when_the_release_is_cancelled() {
         members(900, true);
         var path = draft();
         call(PUT, path + "/sending", ADMIN, "{}", 200);

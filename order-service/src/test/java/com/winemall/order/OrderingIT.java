@@ -228,7 +228,7 @@ class OrderingIT {
     // Outcomes.
 
     @Test
-    void a_queued_order_shows_its_position() {
+    void a_backorder_shows_its_position() {
         var order = shop.placed();
 
         saga.backorder(order, 3);

@@ -21,7 +21,7 @@ public interface ProductProblem {
             new Problem(
                     "PRODUCT_AT_FACTORY",
                     409,
-                    "The factory was asked for the product, or has delivered it");
+                    "The supplier was asked for the product, or has delivered it");
     Problem EVENT_NOT_PLANNED =
             new Problem(
                     "EVENT_NOT_PLANNED",

@@ -1,4 +1,4 @@
-/// product-service: products, their stock, holds and queues.
+/// product-service: products, their stock, holds and backorders.
 @NullMarked
 package com.winemall.product;
 

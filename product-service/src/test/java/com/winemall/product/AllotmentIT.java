@@ -129,10 +129,11 @@ class AllotmentIT {
     }
 
     @Test
-    void a_planned_event_gets_what_is_received_for_it_ahead_of_the_queue() {
+    void a_planned_event_gets_what_is_received_for_it_ahead_of_the_backorders() {
         var wine = wines.add(3);
         commands.send(
-                reserveOrBackorder(anOrder(), null, TestClock.now().plusSeconds(600), units(wine, 4)));
+                reserveOrBackorder(
+                        anOrder(), null, TestClock.now().plusSeconds(600), units(wine, 4)));
         replies.await(reply -> reply instanceof StockAwaited it && it.productId().equals(wine));
         var planned = earmark(event, wine, 8, 1);
 
@@ -176,10 +177,11 @@ class AllotmentIT {
     }
 
     @Test
-    void the_rest_of_an_event_goes_to_the_other_sale_once_and_not_to_the_queue() {
+    void the_rest_of_an_event_goes_to_the_other_sale_once_and_not_to_backorders() {
         var wine = wines.add(10);
         var targetRelease = new SaleId(UUID.randomUUID());
-        handler.handle(List.of(allot(event, wine, 6, PRICE, 1), earmark(targetRelease, wine, 4, 1)));
+        handler.handle(
+                List.of(allot(event, wine, 6, PRICE, 1), earmark(targetRelease, wine, 4, 1)));
         handler.handle(
                 List.of(
                         reserveOrBackorder(
@@ -203,7 +205,8 @@ class AllotmentIT {
     void the_rest_goes_on_sale_if_the_other_sale_has_ended() {
         var wine = wines.add(10);
         var targetRelease = new SaleId(UUID.randomUUID());
-        handler.handle(List.of(allot(event, wine, 6, PRICE, 1), earmark(targetRelease, wine, 4, 1)));
+        handler.handle(
+                List.of(allot(event, wine, 6, PRICE, 1), earmark(targetRelease, wine, 4, 1)));
 
         handler.handle(
                 List.of(
@@ -345,7 +348,7 @@ class AllotmentIT {
     }
 
     @Test
-    void the_rest_of_an_event_goes_to_the_queue_and_then_on_sale() {
+    void the_rest_of_an_event_goes_to_the_backorders_and_then_on_sale() {
         var wine = wines.add(5);
         commands.send(allot(event, wine, 5, PRICE, 1));
         answers.await(StockAllotted.class::isInstance);

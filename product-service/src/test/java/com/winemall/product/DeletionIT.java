@@ -111,7 +111,7 @@ class DeletionIT {
     }
 
     @Test
-    void a_wine_that_the_factory_was_asked_for_stays() {
+    void a_wine_that_the_supplier_was_asked_for_stays() {
         var wine = wines.add(Map.of("initialStock", 1, "reorderPoint", 5, "reorderQuantity", 6));
 
         assertRefused(wine, 409, "PRODUCT_AT_FACTORY");

@@ -46,7 +46,7 @@ import org.springframework.test.web.servlet.client.RestTestClient;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Replenishment requests, calls to the factory, and its deliveries.
+/// Replenishment requests, calls to the supplier, and its deliveries.
 @ProductServiceTest
 class ReplenishmentIT {
 
@@ -147,7 +147,7 @@ class ReplenishmentIT {
     }
 
     @Test
-    void without_a_reorder_quantity_the_factory_gets_no_order() {
+    void without_a_reorder_quantity_the_supplier_gets_no_order() {
         var wine = wines.add(Map.of("initialStock", 0, "reorderPoint", 10));
 
         refuse(wine);
@@ -190,7 +190,7 @@ class ReplenishmentIT {
         awaitStatus(wine, "ORDERED");
     }
 
-    // Errors of the factory.
+    // Errors of the supplier.
 
     @Test
     void a_request_fails_after_its_last_retry_and_an_operator_opens_it_again() {
@@ -253,7 +253,7 @@ class ReplenishmentIT {
     }
 
     @Test
-    void a_refused_order_to_the_factory_fails_at_once() {
+    void a_refused_order_to_the_supplier_fails_at_once() {
         var wine = failed();
 
         assertThat(supplier.calls(wine)).hasSize(1);
@@ -280,7 +280,7 @@ class ReplenishmentIT {
     }
 
     @Test
-    void orders_are_answered_while_the_factory_is_slow() {
+    void orders_are_answered_while_the_supplier_is_slow() {
         var slow = wine(0, 12);
         var hold = supplier.holds(slow);
         refuse(slow);
@@ -299,7 +299,7 @@ class ReplenishmentIT {
     // Deliveries.
 
     @Test
-    void partial_deliveries_are_added_up_and_serve_the_queue_in_order() {
+    void partial_deliveries_are_added_up_and_fill_the_backorders_in_order() {
         var wine = wine(0, 4);
         var first = anOrder();
         var second = anOrder();
@@ -504,7 +504,7 @@ class ReplenishmentIT {
                         "stock@winemall.test"));
     }
 
-    /// A wine without stock whose request the factory has accepted.
+    /// A wine without stock whose request the supplier has accepted.
     private ProductId ordered(int reorderQuantity) {
         var wine = wine(0, reorderQuantity);
         refuse(wine);

@@ -1,8 +1,8 @@
 package com.winemall.product;
 
 import com.winemall.contracts.ProductId;
-import com.winemall.product.replenishment.SupplierGateway;
 import com.winemall.product.replenishment.Replenishment;
+import com.winemall.product.replenishment.SupplierGateway;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.beans.factory.annotation.Qualifier;

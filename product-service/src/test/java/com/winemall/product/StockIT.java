@@ -207,7 +207,7 @@ class StockIT {
     }
 
     @Test
-    void a_delivery_serves_the_queue_in_order_and_updates_the_positions() {
+    void a_delivery_fills_the_backorders_in_order_and_updates_the_positions() {
         var wine = wines.add(0);
         var first = anOrder();
         var second = anOrder();
@@ -235,7 +235,7 @@ class StockIT {
     }
 
     @Test
-    void a_queued_reservation_leaves_the_free_units_for_sale() {
+    void a_backorder_leaves_the_free_units_for_sale() {
         var wine = wines.add(10);
         var order = anOrder();
 
@@ -465,7 +465,8 @@ class StockIT {
     }
 
     private static ReserveStock reserveOrBackorder(OrderId order, OrderLine line) {
-        return Asked.reserveOrBackorder(order, null, TestClock.now().plus(Duration.ofDays(1)), line);
+        return Asked.reserveOrBackorder(
+                order, null, TestClock.now().plus(Duration.ofDays(1)), line);
     }
 
     private static boolean isOf(ProductId wine, ProductEvent event) {

@@ -8,7 +8,7 @@ import com.winemall.contracts.product.RequestReplenishment;
 import com.winemall.test.TestClock;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// Marks requests as accepted by the factory, so that repeated messages about them have no effect.
+/// Marks requests as accepted by the supplier, so that repeated messages about them have no effect.
 record SupplierOrders(JdbcClient jdbc) {
 
     RequestReplenishment ordered(ReplenishmentId id, ProductId wine) {

@@ -20,7 +20,7 @@ import org.springframework.test.context.DynamicPropertyRegistrar;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// A fake factory. Tests choose its answers for each product.
+/// A fake supplier. Tests choose its answers for each product.
 final class SupplierServer implements AutoCloseable {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
@@ -87,7 +87,7 @@ final class SupplierServer implements AutoCloseable {
     }
 
     /// Found by the component scan of the service under test: all tests share one context and one
-    /// factory.
+    /// supplier.
     @Configuration(proxyBeanMethods = false)
     static class InEveryTest {
 
@@ -98,7 +98,8 @@ final class SupplierServer implements AutoCloseable {
 
         @Bean
         DynamicPropertyRegistrar whereTheSupplierIs(SupplierServer supplier) {
-            return properties -> properties.add("winemall.replenishment.factory.url", supplier::url);
+            return properties ->
+                    properties.add("winemall.replenishment.factory.url", supplier::url);
         }
     }
 }

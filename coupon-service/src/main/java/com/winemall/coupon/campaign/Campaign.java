@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// @param minimumSubtotal in minor units
 /// @param quantity coupons issued so far
 /// @param remaining coupons that a new customer could get at once
-/// @param waiting customers in the queue
+/// @param waiting customers on the waitlist
 /// @param closedAt when an operator ended it, if one did
 /// @param lotteryHash of the secret that orders the claims of the last second before `validFrom`
 public record Campaign(

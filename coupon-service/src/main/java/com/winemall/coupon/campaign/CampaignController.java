@@ -144,7 +144,7 @@ class CampaignController {
         return campaign;
     }
 
-    /// Answers 202, because the queue is served from the new coupons afterwards.
+    /// Answers 202, because the waitlist is served from the new coupons afterwards.
     @Operation(
             summary = "Add coupons to a campaign",
             description =

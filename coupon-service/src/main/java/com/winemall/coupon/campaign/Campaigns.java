@@ -21,7 +21,7 @@ import org.springframework.stereotype.Repository;
 import org.springframework.transaction.annotation.Transactional;
 
 /// Campaigns in PostgreSQL. The pool with the same id counts a campaign's coupons and has its
-/// queue. The queries that claims need use plain SQL, which costs less than loading an entity.
+/// waitlist. The queries that claims need use plain SQL, which costs less than loading an entity.
 @Repository
 public class Campaigns {
 
@@ -68,7 +68,7 @@ public class Campaigns {
         return campaign.withLotteryHash(lottery.hash());
     }
 
-    /// Adds coupons. The queue is served first, in order. Call in a transaction.
+    /// Adds coupons. The waitlist is served first, in order. Call in a transaction.
     ///
     /// @return false if the campaign does not exist, is over, or would have too many
     boolean issue(CampaignId id, int quantity) {

@@ -92,7 +92,7 @@ class ClaimController {
                 .orElseThrow(ClaimController::noClaim);
     }
 
-    /// Leaves the queue.
+    /// Leaves the waitlist.
     @Operation(
             summary = "Leave the queue of a campaign",
             description =

@@ -4,7 +4,7 @@ import com.winemall.contracts.CouponCode;
 import com.winemall.coupon.code.NormalizedCode;
 import org.jspecify.annotations.Nullable;
 
-/// @param position in the queue, from 1
+/// @param position on the waitlist, from 1
 public record ClaimResponse(
         Outcome outcome, @Nullable CouponCode couponCode, @Nullable Long position) {
 

@@ -5,10 +5,10 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.coupon.campaign.Campaigns;
 import com.winemall.coupon.claim.ClaimOutcome.Claimed;
 import com.winemall.firstcome.admission.AdmissionService;
+import com.winemall.firstcome.pool.AdmissionAttempt;
 import com.winemall.firstcome.pool.AdmissionResult;
 import com.winemall.firstcome.pool.AdmissionStatus;
 import com.winemall.firstcome.pool.Arrival;
-import com.winemall.firstcome.pool.AdmissionAttempt;
 import com.winemall.firstcome.pool.LeaveResult;
 import com.winemall.firstcome.pool.Lottery;
 import com.winemall.firstcome.proof.AdmissionReceipts;
@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
 
-/// Claims coupons through the campaign's pool: one for each customer, or a place in the queue when
-/// none is left. Claims are refused while Redis is unavailable.
+/// Claims coupons through the campaign's pool: one for each customer, or a place on the waitlist
+/// when none is left. Claims are refused while Redis is unavailable.
 @Component
 public class ClaimService {
 
@@ -75,7 +75,8 @@ public class ClaimService {
                                     outcome(campaignId, customer, result)
                                             .orElseGet(() ->
                                                     new ClaimOutcome.Again(
-                                                            RELEASE_DELAY, AdmissionAttempt.Wait.TURN));
+                                                            RELEASE_DELAY,
+                                                            AdmissionAttempt.Wait.TURN));
                         })
                 .toList();
     }
@@ -122,7 +123,7 @@ public class ClaimService {
         };
     }
 
-    /// Takes the customer out of the campaign's queue.
+    /// Takes the customer out of the campaign's waitlist.
     public LeaveResult leave(CampaignId campaignId, CustomerId customerId) {
         return admissions.leave(campaignId.value(), customerId.value());
     }

@@ -33,14 +33,14 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /// Gives each customer whom the campaign's pool admits a coupon with a new code. Publishes assigned
-/// coupons and positions in the queue.
+/// coupons and positions on the waitlist.
 @Component
 @Transactional(propagation = Propagation.MANDATORY)
 class CouponIssuer implements PoolOwner {
 
     private static final Logger log = LoggerFactory.getLogger(CouponIssuer.class);
 
-    /// All queue positions from this one on share the same version.
+    /// All waitlist positions from this one on share the same version.
     private static final long POSITION_MAX = 1L << 24;
 
     private final Coupons coupons;
@@ -99,7 +99,8 @@ class CouponIssuer implements PoolOwner {
         publishPositions(head, Map.of(), at);
     }
 
-    private void publishPositions(List<WaitlistPosition> people, Map<UUID, Title> titles, Instant at) {
+    private void publishPositions(
+            List<WaitlistPosition> people, Map<UUID, Title> titles, Instant at) {
         publish(
                 people.stream()
                         .map(it -> {
@@ -166,7 +167,7 @@ class CouponIssuer implements PoolOwner {
     /// Computes the version of an event, so that none has to be stored. It always grows, because a
     /// customer's later claim has a higher ticket, and the position of one ticket only falls.
     ///
-    /// @param position 0 once the customer has left the queue, with or without a coupon
+    /// @param position 0 once the customer has left the waitlist, with or without a coupon
     private static long version(long ticket, long position) {
         return (ticket + 1) * POSITION_MAX - Math.min(position, POSITION_MAX - 1);
     }

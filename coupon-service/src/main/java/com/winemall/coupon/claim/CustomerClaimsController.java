@@ -62,7 +62,7 @@ class CustomerClaimsController {
                 .list();
     }
 
-    /// @param position in the queue; absent if the customer has the coupon
+    /// @param position on the waitlist; absent if the customer has the coupon
     /// @param orderId that uses the coupon
     record CustomerClaim(
             UUID campaignId,

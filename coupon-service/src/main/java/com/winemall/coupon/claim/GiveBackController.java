@@ -2,8 +2,8 @@ package com.winemall.coupon.claim;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.coupon.CouponApiProblem;
-import com.winemall.coupon.code.NormalizedCode;
 import com.winemall.coupon.code.CodeAttempts;
+import com.winemall.coupon.code.NormalizedCode;
 import com.winemall.firstcome.admission.Admissions;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ClientNetwork;

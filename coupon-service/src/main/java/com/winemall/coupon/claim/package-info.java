@@ -1,4 +1,4 @@
-/// Claims: a campaign's coupons in order of arrival, with a queue.
+/// Claims: a campaign's coupons in order of arrival, with a waitlist.
 @ApplicationModule(allowedDependencies = {"campaign", "code"})
 @NullMarked
 package com.winemall.coupon.claim;

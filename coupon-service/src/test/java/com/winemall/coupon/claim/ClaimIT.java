@@ -95,7 +95,7 @@ class ClaimIT {
     }
 
     @Test
-    void claims_get_coupons_while_there_are_any_then_positions_in_the_queue() {
+    void claims_get_coupons_while_there_are_any_then_positions_on_the_waitlist() {
         var campaign = mall.campaignOf(1);
         var anna = mall.aCustomer();
         var ben = mall.aCustomer();
@@ -135,7 +135,7 @@ class ClaimIT {
     }
 
     @Test
-    void a_customer_leaves_the_queue_and_the_others_move_up() {
+    void a_customer_leaves_the_waitlist_and_the_others_move_up() {
         var campaign = mall.campaignOf(1);
         var anna = mall.aCustomer();
         var ben = mall.aCustomer();
@@ -157,7 +157,7 @@ class ClaimIT {
     }
 
     @Test
-    void a_deleted_account_loses_its_place_in_the_queue_and_the_others_move_up() {
+    void a_deleted_account_loses_its_place_on_the_waitlist_and_the_others_move_up() {
         var campaign = mall.campaignOf(1);
         var anna = mall.aCustomer();
         var ben = mall.aCustomer();
@@ -250,7 +250,7 @@ class ClaimIT {
     }
 
     @Test
-    void queued_customers_are_notified_of_new_positions() {
+    void waitlisted_customers_are_notified_of_new_positions() {
         var campaign = mall.campaignOf(1);
         var anna = mall.aCustomer();
         var code = mall.couponOf(campaign, anna);
@@ -403,7 +403,7 @@ class ClaimIT {
     }
 
     @Test
-    void a_returned_coupon_goes_to_the_first_in_the_queue_with_a_new_code() {
+    void a_returned_coupon_goes_to_the_first_on_the_waitlist_with_a_new_code() {
         var campaign = mall.campaignOf(1);
         var anna = mall.aCustomer();
         var ben = mall.aCustomer();
@@ -546,7 +546,7 @@ class ClaimIT {
     }
 
     @Test
-    void after_the_campaign_there_are_no_coupons_and_no_queue() {
+    void after_the_campaign_there_are_no_coupons_and_no_waitlist() {
         var campaign =
                 mall.campaign(1, "{\"type\":\"AMOUNT\",\"value\":1}", 0, Duration.ofMinutes(1));
         var anna = mall.aCustomer();

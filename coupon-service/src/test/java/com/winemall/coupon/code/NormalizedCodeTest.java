@@ -61,8 +61,10 @@ class NormalizedCodeTest {
 
     @Test
     void a_code_has_valid_symbols_only() {
-        assertThatIllegalArgumentException().isThrownBy(() -> new NormalizedCode("01AB-34CD-56EF-7"));
-        assertThatIllegalArgumentException().isThrownBy(() -> new NormalizedCode("01AB34CD56EF78G"));
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> new NormalizedCode("01AB-34CD-56EF-7"));
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> new NormalizedCode("01AB34CD56EF78G"));
     }
 
     @Test

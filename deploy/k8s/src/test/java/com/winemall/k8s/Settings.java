@@ -114,7 +114,7 @@ final class Settings implements Check {
         return switch (address) {
             case "winemall.payments.provider.url" ->
                     Providers.of(workload.environment()).payments() != Providers.Payments.SIMULATOR;
-            // A shop needs no factory, but one with the simulators has to use theirs.
+            // A shop needs no supplier, but one with the simulators has to use theirs.
             case "winemall.replenishment.factory.url" ->
                     Providers.of(workload.environment()).mail() != Providers.Mail.SIMULATOR;
             case "spring.data.redis.host" ->

@@ -36,7 +36,7 @@ public final class PublicPaths {
             patterns("/api/users", "/api/users/confirmations");
 
     /// These paths are for logins, and for calls that have a signature instead of a token: those of
-    /// the factory, the payment provider and Amazon SES.
+    /// the supplier, the payment provider and Amazon SES.
     private static final List<PathPattern> ANY_METHOD =
             patterns(
                     "/api/auth/**",

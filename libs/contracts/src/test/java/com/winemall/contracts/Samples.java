@@ -36,10 +36,10 @@ import com.winemall.contracts.order.SaleNotice.BallotEntryExcluded;
 import com.winemall.contracts.order.SaleNotice.BallotEntryReadmitted;
 import com.winemall.contracts.order.SaleNotice.BallotLost;
 import com.winemall.contracts.order.SaleNotice.BallotWinReduced;
+import com.winemall.contracts.order.SaleNotice.RequestNotGranted;
+import com.winemall.contracts.order.SaleNotice.SaleCancelled;
 import com.winemall.contracts.order.SaleNotice.WaitlistClosed;
 import com.winemall.contracts.order.SaleNotice.WaitlistJoined;
-import com.winemall.contracts.order.SaleNotice.SaleCancelled;
-import com.winemall.contracts.order.SaleNotice.RequestNotGranted;
 import com.winemall.contracts.order.SettingsChanged;
 import com.winemall.contracts.order.TransferAccount;
 import com.winemall.contracts.outcome.OrderOutcome.OrderAwaitingStock;
@@ -1139,8 +1139,13 @@ final class Samples {
         add(
                 Topics.COUPON_EVENTS,
                 new CouponWaitlisted(CAMPAIGN, CUSTOMER, 1, 5_000_000_000L, "봄맞이 할인", AT));
-        add(Topics.COUPON_EVENTS, "moved", new CouponWaitlisted(CAMPAIGN, CUSTOMER, 2, 7, null, AT));
-        add(Topics.COUPON_EVENTS, new CouponWaitlistLeft(CAMPAIGN, CUSTOMER, 3, "봄맞이 할인", true, AT));
+        add(
+                Topics.COUPON_EVENTS,
+                "moved",
+                new CouponWaitlisted(CAMPAIGN, CUSTOMER, 2, 7, null, AT));
+        add(
+                Topics.COUPON_EVENTS,
+                new CouponWaitlistLeft(CAMPAIGN, CUSTOMER, 3, "봄맞이 할인", true, AT));
     }
 
     private void settings() {

@@ -106,11 +106,11 @@ record Traffic(Topic<?> topic, String carries, List<Party> parties) {
                                     EntryDecided.class)),
                     on(
                             Topics.ORDER_QUEUES,
-                            "Places in the queues of sales, and on the lists of allocations.",
+                            "Places on the waitlists of sales, and on the lists of allocations.",
                             sends("order-service", "Sends the events.", SaleNotice.class),
                             receives(
                                     "notification-service",
-                                    "Sends e-mails about joining a queue, and about its end.",
+                                    "Sends e-mails about joining a waitlist, and about its end.",
                                     SaleNotice.class)),
                     on(
                             Topics.ORDER_SETTINGS,
@@ -187,7 +187,7 @@ record Traffic(Topic<?> topic, String carries, List<Party> parties) {
                                     ProductEvent.PackSizeChanged.class)),
                     on(
                             Topics.PRODUCT_REPLENISHMENTS,
-                            "Requests to the factory that failed.",
+                            "Requests to the supplier that failed.",
                             sends(
                                     "product-service",
                                     "Sends a failed request to the dead letters. Version 1 also sends new ones.",
@@ -213,7 +213,7 @@ record Traffic(Topic<?> topic, String carries, List<Party> parties) {
                             sends("coupon-service", "Sends the events.", CouponEvent.class),
                             receives(
                                     "notification-service",
-                                    "Sends e-mails about new coupons, and about joining a queue and its end.",
+                                    "Sends e-mails about new coupons, and about joining a waitlist and its end.",
                                     CouponEvent.class),
                             receives(
                                     "order-service",
@@ -243,12 +243,12 @@ record Traffic(Topic<?> topic, String carries, List<Party> parties) {
                                     CustomerLeft.class),
                             receives(
                                     "order-service",
-                                    "Cancels the orders of customers who left unless they can be sent, ends their places in queues, and keeps their contact while money is owed. Records when accounts were blocked.",
+                                    "Cancels the orders of customers who left unless they can be sent, ends their places on waitlists, and keeps their contact while money is owed. Records when accounts were blocked.",
                                     CustomerChanged.class,
                                     CustomerLeft.class),
                             receives(
                                     "coupon-service",
-                                    "Ends the places in queues of customers who left.",
+                                    "Ends the places on waitlists of customers who left.",
                                     CustomerLeft.class)),
                     on(
                             Topics.USER_LINKS,

@@ -1,12 +1,12 @@
 package com.winemall.firstcome;
 
+import com.winemall.firstcome.admission.AccountDeletions;
 import com.winemall.firstcome.admission.AdmissionService;
 import com.winemall.firstcome.admission.Admissions;
-import com.winemall.firstcome.admission.AccountDeletions;
 import com.winemall.firstcome.admission.DirtyPools;
 import com.winemall.firstcome.admission.EntryWriter;
-import com.winemall.firstcome.admission.WaitlistGauge;
 import com.winemall.firstcome.admission.StatisticsRecorder;
+import com.winemall.firstcome.admission.WaitlistGauge;
 import com.winemall.firstcome.batches.EntryBatches;
 import com.winemall.firstcome.pool.FirstComeLimits;
 import com.winemall.firstcome.pool.FirstComeSettings;

@@ -1,4 +1,4 @@
-/// Gives out N units in the order of arrival, with a queue for those who come too late.
+/// Gives out N units in the order of arrival, with a waitlist for those who come too late.
 ///
 /// Each Lua script is one decision, so Redis decides in a strict order. An admission is confirmed
 /// to the customer after PostgreSQL has stored it, and PostgreSQL may still refuse it. Between the

@@ -16,23 +16,23 @@ import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.crypto.ECDSAVerifier;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jwt.SignedJWT;
+import com.winemall.firstcome.admission.AccountDeletions;
 import com.winemall.firstcome.admission.AdmissionService;
 import com.winemall.firstcome.admission.Admissions;
-import com.winemall.firstcome.admission.AccountDeletions;
 import com.winemall.firstcome.admission.DirtyPools;
 import com.winemall.firstcome.admission.StatisticsRecorder;
 import com.winemall.firstcome.pool.Admission;
+import com.winemall.firstcome.pool.AdmissionAttempt;
 import com.winemall.firstcome.pool.AdmissionResult;
 import com.winemall.firstcome.pool.AdmissionStatus;
 import com.winemall.firstcome.pool.Arrival;
-import com.winemall.firstcome.pool.AdmissionAttempt;
+import com.winemall.firstcome.pool.CountPerSecond;
 import com.winemall.firstcome.pool.FirstComeLimits;
 import com.winemall.firstcome.pool.LeaveResult;
 import com.winemall.firstcome.pool.Lottery;
 import com.winemall.firstcome.pool.PoolRow;
 import com.winemall.firstcome.pool.PoolState;
 import com.winemall.firstcome.pool.PoolTerms;
-import com.winemall.firstcome.pool.CountPerSecond;
 import com.winemall.firstcome.pool.Wave;
 import com.winemall.firstcome.pool.Wave.Kept;
 import com.winemall.firstcome.postgres.JdbcAdmissions;
@@ -194,7 +194,7 @@ class AdmissionServiceIT {
     }
 
     @Test
-    void people_who_come_too_late_get_their_positions_in_the_queue() {
+    void people_who_come_too_late_get_their_positions_on_the_waitlist() {
         var pool = open(withWaitlist(10));
 
         var told = crowd(people(300), person -> enterUntilDecided(pool, person));
@@ -211,7 +211,7 @@ class AdmissionServiceIT {
     }
 
     @Test
-    void released_units_go_to_the_queue_in_order_and_not_to_new_arrivals() {
+    void released_units_go_to_the_waitlist_in_order_and_not_to_new_arrivals() {
         var pool = open(withWaitlist(3));
         var firsts = admissions(enter(pool, people(3)));
         var waiting = people(5);
@@ -235,7 +235,7 @@ class AdmissionServiceIT {
     }
 
     @Test
-    void without_a_queue_a_released_unit_is_for_sale_again_also_to_the_same_person() {
+    void without_a_waitlist_a_released_unit_is_for_sale_again_also_to_the_same_person() {
         var pool = open(terms(1));
         var person = UUID.randomUUID();
         var first = admissions(enter(pool, List.of(person))).getFirst();
@@ -350,7 +350,8 @@ class AdmissionServiceIT {
         owner.unwelcome.add(click.person());
 
         assertThat(service.attempt(pool, List.of(click, click)))
-                .noneMatch(it -> it instanceof AdmissionAttempt.Decided(AdmissionResult.Admitted _));
+                .noneMatch(
+                        it -> it instanceof AdmissionAttempt.Decided(AdmissionResult.Admitted _));
 
         await().atMost(TIMEOUT).until(() -> pools.find(pool).orElseThrow().free() == 5);
         assertNoDrift(pool);
@@ -375,7 +376,7 @@ class AdmissionServiceIT {
     }
 
     @Test
-    void people_who_leave_the_queue_are_skipped() {
+    void people_who_leave_the_waitlist_are_skipped() {
         var pool = open(withWaitlist(1));
         var first = admissions(enter(pool, people(1))).getFirst();
         var waiting = people(3);
@@ -399,7 +400,7 @@ class AdmissionServiceIT {
     }
 
     @Test
-    void people_who_are_gone_leave_all_queues_once_and_keep_what_they_have() {
+    void people_who_are_gone_leave_all_waitlists_once_and_keep_what_they_have() {
         var pool = open(withWaitlist(1));
         var other = open(withWaitlist(1));
         var gone = UUID.randomUUID();
@@ -527,7 +528,7 @@ class AdmissionServiceIT {
     }
 
     @Test
-    void a_person_cannot_leave_a_queue_that_redis_has_lost_until_it_is_rebuilt() {
+    void a_person_cannot_leave_a_waitlist_that_redis_has_lost_until_it_is_rebuilt() {
         var pool = open(withWaitlist(1));
         enter(pool, people(1));
         var waiting = people(2);
@@ -542,7 +543,7 @@ class AdmissionServiceIT {
     }
 
     @Test
-    void a_person_who_wants_more_than_there_can_be_leaves_the_queue() {
+    void a_person_who_wants_more_than_there_can_be_leaves_the_waitlist() {
         var terms = terms(3);
         var pool = open(new PoolTerms(terms.poolId(), 3, 2, true, 0, terms.opensAt(), null));
         var firsts = admissions(enter(pool, people(2)));
@@ -596,7 +597,7 @@ class AdmissionServiceIT {
         await().atMost(TIMEOUT).until(() -> pools.find(pool).orElseThrow().free() == 7);
         assertThat(enter(pool, 1, first)).isInstanceOf(AdmissionResult.Admitted.class);
 
-        // Once the last wave is open, nothing is kept, and the others wait in the queue.
+        // Once the last wave is open, nothing is kept, and the others wait on the waitlist.
         var later = new Wave(3, terms.opensAt(), List.of());
         assertThat(enter(pool, 3, later)).isInstanceOf(AdmissionResult.Admitted.class);
         assertThat(enter(pool, 3, later)).isInstanceOf(AdmissionResult.Admitted.class);
@@ -627,7 +628,7 @@ class AdmissionServiceIT {
     }
 
     @Test
-    void when_the_queue_moves_the_owner_gets_the_new_positions() {
+    void when_the_waitlist_moves_the_owner_gets_the_new_positions() {
         var pool = open(withWaitlist(1));
         var first = admissions(enter(pool, people(1))).getFirst();
         var waiting = people(4);
@@ -664,7 +665,7 @@ class AdmissionServiceIT {
     }
 
     @Test
-    void added_units_go_to_the_queue_first() {
+    void added_units_go_to_the_waitlist_first() {
         var pool = open(withWaitlist(1));
         var told = people(700);
         enterInBatches(pool, told);
@@ -691,7 +692,8 @@ class AdmissionServiceIT {
                         pool,
                         List.of(twice, twice, arrival(people.get(1)), arrival(people.get(2))));
 
-        var results = attempts.stream().map(it -> ((AdmissionAttempt.Decided) it).result()).toList();
+        var results =
+                attempts.stream().map(it -> ((AdmissionAttempt.Decided) it).result()).toList();
         assertThat(results.subList(0, 3))
                 .extracting(
                         it -> ((AdmissionResult.Admitted) it).admission().number(),
@@ -714,7 +716,8 @@ class AdmissionServiceIT {
         var early = TestPools.people(PoolScripts.CHUNK + 20);
         var arrivals = early.stream().map(it -> arrivedAt(it, justBefore)).toList();
 
-        assertThat(service.attempt(pool, arrivals)).hasOnlyElementsOfType(AdmissionAttempt.Again.class);
+        assertThat(service.attempt(pool, arrivals))
+                .hasOnlyElementsOfType(AdmissionAttempt.Again.class);
         service.attempt(pool, arrivals.subList(0, 3));
         allowDraws();
 
@@ -853,7 +856,7 @@ class AdmissionServiceIT {
     }
 
     @Test
-    void a_queue_is_served_to_its_end_after_a_crash_in_between() {
+    void a_waitlist_is_served_to_its_end_after_a_crash_in_between() {
         var pool = open(withWaitlist(1));
         int waiting = PoolScripts.CHUNK + 20;
         enterInBatches(pool, people(1 + waiting));

@@ -94,7 +94,8 @@ class ItemsIT {
     }
 
     @Test
-    void a_click_keeps_its_units_and_its_queues_through_a_rebuild_and_each_queue_is_served_alone() {
+    void
+            a_click_keeps_its_units_and_its_waitlists_through_a_rebuild_and_each_waitlist_is_served_alone() {
         open(5, 1, 2, 2);
         var first = (Admitted) enter(click(ALL, 0, 0, 2, 2));
         var click = click(WHAT_IS_LEFT, 2, 2, 2, 2);

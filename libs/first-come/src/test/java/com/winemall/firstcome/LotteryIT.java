@@ -5,13 +5,13 @@ import static com.winemall.firstcome.TestPools.awaitDrawsAfterRebuild;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.winemall.firstcome.admission.AccountDeletions;
 import com.winemall.firstcome.admission.AdmissionService;
 import com.winemall.firstcome.admission.Admissions;
-import com.winemall.firstcome.admission.AccountDeletions;
 import com.winemall.firstcome.pool.Admission;
+import com.winemall.firstcome.pool.AdmissionAttempt;
 import com.winemall.firstcome.pool.AdmissionResult;
 import com.winemall.firstcome.pool.Arrival;
-import com.winemall.firstcome.pool.AdmissionAttempt;
 import com.winemall.firstcome.pool.Lot;
 import com.winemall.firstcome.pool.PoolTerms;
 import com.winemall.firstcome.pool.Wave;
@@ -201,7 +201,7 @@ class LotteryIT {
     }
 
     @Test
-    void a_unit_that_a_winner_does_not_take_goes_to_the_next_lot_also_without_a_queue() {
+    void a_unit_that_a_winner_does_not_take_goes_to_the_next_lot_also_without_a_waitlist() {
         open(1);
         var people = withLots(3);
         catchUp();
@@ -274,7 +274,8 @@ class LotteryIT {
     private List<UUID> withLots(int count) {
         var people = TestPools.people(count);
         assertThat(service.attempt(pool, people.stream().map(it -> arrival(it, inTime)).toList()))
-                .allMatch(it -> it instanceof AdmissionAttempt.Decided(AdmissionResult.InLottery _));
+                .allMatch(
+                        it -> it instanceof AdmissionAttempt.Decided(AdmissionResult.InLottery _));
         return people.stream().sorted(byLot()).toList();
     }
 

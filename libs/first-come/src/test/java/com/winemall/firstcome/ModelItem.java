@@ -110,7 +110,7 @@ final class ModelItem {
         return stands.computeIfAbsent(person, _ -> new Stand());
     }
 
-    /// @return the tickets that were admitted or left the queue
+    /// @return the tickets that were admitted or left the waitlist
     List<Long> leave(UUID person) {
         line.remove(person);
         forget(person);

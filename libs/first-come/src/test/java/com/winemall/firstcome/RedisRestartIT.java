@@ -93,7 +93,7 @@ class RedisRestartIT {
                 default -> assertThat(answer).isInstanceOf(AdmissionResult.Waiting.class);
             }
         }
-        // The kill takes the admissions that were not confirmed yet. If the queue has begun by
+        // The kill takes the admissions that were not confirmed yet. If the waitlist has begun by
         // then, their units go to people whose answer was that they wait.
         await().atMost(TIMEOUT)
                 .untilAsserted(() ->

@@ -3,9 +3,9 @@ package com.winemall.firstcome;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.firstcome.admission.AdmissionService;
+import com.winemall.firstcome.pool.AdmissionAttempt;
 import com.winemall.firstcome.pool.AdmissionResult;
 import com.winemall.firstcome.pool.Arrival;
-import com.winemall.firstcome.pool.AdmissionAttempt;
 import com.winemall.firstcome.pool.Lottery;
 import com.winemall.firstcome.pool.PoolTerms;
 import com.winemall.firstcome.pool.Wave;
@@ -76,7 +76,8 @@ final class TestPools {
     static AdmissionResult decide(AdmissionService service, UUID pool, Arrival arrival) {
         long patienceMillis = 2_000;
         var attempt = service.attempt(pool, List.of(arrival)).getFirst();
-        while (attempt instanceof AdmissionAttempt.Again(var after, var waitsFor) && patienceMillis > 0) {
+        while (attempt instanceof AdmissionAttempt.Again(var after, var waitsFor)
+                && patienceMillis > 0) {
             LockSupport.parkNanos(after.toNanos());
             patienceMillis -= waitsFor == AdmissionAttempt.Wait.TURN ? after.toMillis() : 0;
             attempt =

@@ -97,7 +97,8 @@ class TestShop {
 
         @Override
         public void moved(List<WaitlistPosition> head, Instant at) {
-            heads.put(head.getFirst().poolId(), head.stream().map(WaitlistPosition::person).toList());
+            heads.put(
+                    head.getFirst().poolId(), head.stream().map(WaitlistPosition::person).toList());
         }
 
         @Override

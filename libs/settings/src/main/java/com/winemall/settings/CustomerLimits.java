@@ -9,8 +9,8 @@ import java.time.Duration;
 /// @param lapsedOrdersMax orders that may end unpaid within `pause`; 0 for no limit
 /// @param pause how long a customer who has reached `lapsedOrdersMax` cannot order, counted from
 ///   the end of the first of these orders
-/// @param reservedUnitsMax the most units of one product that a customer's queued orders can ask
-///   for in total
+/// @param reservedUnitsMax the most units of one product that a customer's backorders can ask for
+///   in total
 public record CustomerLimits(
         int bottlesMax, int lapsedOrdersMax, Duration pause, int reservedUnitsMax)
         implements Section {

@@ -38,13 +38,15 @@ public class ColumnChoices {
     /// Shows how a file would be read, even if a required field has no column. It changes nothing.
     ///
     /// @throws ProblemException `INVALID_REQUEST` if the choice does not fit the file
-    public FilePreview preview(ImportLayout layout, List<SpreadsheetReader.Row> rows, ColumnChoice choice) {
+    public FilePreview preview(
+            ImportLayout layout, List<SpreadsheetReader.Row> rows, ColumnChoice choice) {
         return FilePreview.of(map(layout, rows, choice), ColumnMapping.top(rows));
     }
 
     /// @throws ProblemException `INVALID_REQUEST` if the choice does not fit the file, a required
     ///   field has no column, or letters of a chosen cell are lost
-    public MappedFile read(ImportLayout layout, List<SpreadsheetReader.Row> rows, ColumnChoice choice) {
+    public MappedFile read(
+            ImportLayout layout, List<SpreadsheetReader.Row> rows, ColumnChoice choice) {
         return map(layout, rows, choice).checked();
     }
 
@@ -68,7 +70,8 @@ public class ColumnChoices {
                 .update();
     }
 
-    private MappedFile map(ImportLayout layout, List<SpreadsheetReader.Row> rows, ColumnChoice choice) {
+    private MappedFile map(
+            ImportLayout layout, List<SpreadsheetReader.Row> rows, ColumnChoice choice) {
         Map<String, String> remembered = new HashMap<>();
         jdbc.sql(
                         "select titles_hash, columns from column_choice where layout = :layout and titles_hash = any(:titles)")

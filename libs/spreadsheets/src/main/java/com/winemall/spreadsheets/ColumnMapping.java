@@ -12,7 +12,8 @@ public final class ColumnMapping {
     private ColumnMapping() {}
 
     /// Reads a file as [ColumnChoices#read] does when no choice is remembered.
-    public static MappedFile read(ImportLayout layout, List<SpreadsheetReader.Row> rows, ColumnChoice choice) {
+    public static MappedFile read(
+            ImportLayout layout, List<SpreadsheetReader.Row> rows, ColumnChoice choice) {
         return map(layout, rows, choice, Map.of()).checked();
     }
 

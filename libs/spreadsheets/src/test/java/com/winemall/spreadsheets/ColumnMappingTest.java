@@ -54,7 +54,9 @@ class ColumnMappingTest {
 
     @Test
     void a_choice_wins_over_a_remembered_one_which_wins_over_a_guess() {
-        var rows = SpreadsheetReader.read("Spring list\nemail,Qty,A,B\nkim@example.com,1,2,3".getBytes(UTF_8));
+        var rows =
+                SpreadsheetReader.read(
+                        "Spring list\nemail,Qty,A,B\nkim@example.com,1,2,3".getBytes(UTF_8));
         var remembered =
                 Map.of(TitledSheet.fingerprint(rows.get(1)), "email:1,bottles:3,removedField:2");
 

@@ -32,7 +32,7 @@ public sealed interface OfferMail extends MailContent {
 
     /// @param message the merchant's words; absent if a release was closed or deleted before it
     ///   opened
-    /// @param othersStay true if only this wine of an offer was called off
+    /// @param othersStay true if only this wine of an offer was cancelled
     record SaleCancelled(
             String name, @Nullable String message, @Nullable LocalizedText wine, boolean othersStay)
             implements AboutOffer {}
@@ -80,7 +80,7 @@ public sealed interface OfferMail extends MailContent {
         }
     }
 
-    /// @param quantity 0 if the customer can only wish for bottles
+    /// @param quantity 0 if the customer can only request bottles
     /// @param unitMl the millilitres in one unit, for the price per litre
     record Share(
             ProductId productId,

@@ -46,7 +46,7 @@ public sealed interface OrderMail extends MailContent.AboutOrder {
         }
 
         /// Adds the time that is left to pay if the customer may be away, because the order was
-        /// queued or the payment window is long.
+        /// backordered or the payment window is long.
         public OrderAccepted writtenAt(Instant now) {
             var left = Duration.between(now, paymentDueAt);
             return left.isPositive() && (queued || QuietHours.isLong(left))

@@ -41,9 +41,9 @@ public sealed interface StaffMail extends MailContent {
             OrderId orderId, Amount amount, String reason, @Nullable Instant respondBy)
             implements StaffMail {}
 
-    /// For the stock manager: no further request is made to the factory.
+    /// For the stock manager: no further request is made to the supplier.
     ///
-    /// @param attempts calls to the factory
+    /// @param attempts calls to the supplier
     record ReplenishmentFailed(
             ProductId productId,
             ReplenishmentId replenishmentId,

@@ -38,12 +38,12 @@ public final class OutdatedMails {
                     .formatted(HOW_TO_PAY);
 
     /// The SQL condition that the mail `later` makes the mail `earlier` obsolete. The end of a
-    /// queue outdates the mail about a place in it, a sale cancellation outdates the mails about
+    /// waitlist outdates the mail about a place in it, a sale cancellation outdates the mails about
     /// that sale, and a hand-over outdates the mails about how to collect that order.
     ///
     /// The causes of these mails begin with the id of the sale, campaign or order. A customer whom
-    /// the queue of a release has passed over can join it again, so that end outdates only the mail
-    /// with the same cause. The queue of a campaign ends for good.
+    /// the waitlist of a release has passed over can join it again, so that end outdates only the
+    /// mail with the same cause. The waitlist of a campaign ends for good.
     public static final String LATER_OUTDATES_EARLIER =
             """
             later.customer_id = earlier.customer_id

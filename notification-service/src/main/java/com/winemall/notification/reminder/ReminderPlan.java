@@ -43,7 +43,7 @@ record ReminderPlan(SaleLookup release, Duration timeToSend, Instant now) {
     /// With a longer time to pay, the later payments are no rush any more.
     private static final Duration PAYING_MAX = Duration.ofHours(1);
 
-    /// After the time to pay, unpaid orders end and their units go to the queue.
+    /// After the time to pay, unpaid orders end and their units go to the waitlist.
     private static final Duration AFTER_PAYING = Duration.ofMinutes(10);
 
     /// Returns the mails that should be waiting now, whether they are written or not.
@@ -91,9 +91,9 @@ record ReminderPlan(SaleLookup release, Duration timeToSend, Instant now) {
                 .toList();
     }
 
-    /// Returns whether a customer may be told that the release, which has ended, is called off.
-    /// That mail says that orders are refunded. Closing a release leaves its orders as they are, so
-    /// it is not told to customers who could already enter.
+    /// Returns whether a customer may be told that the release, which has ended, is cancelled. That
+    /// mail says that orders are refunded. Closing a release leaves its orders as they are, so it
+    /// is not told to customers who could already enter.
     boolean isCancelledFor(Interested customer) {
         var earliest = release.openingFor(customer.grade(), customer.groups(), Instant.MIN);
         return release.calledOff() != null || now.isBefore(earliest.at());

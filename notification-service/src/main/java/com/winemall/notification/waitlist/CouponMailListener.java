@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
-/// Writes mails to customers in a campaign's queue. A customer who gets a coupon at once gets no
+/// Writes mails to customers on a campaign's waitlist. A customer who gets a coupon at once gets no
 /// mail, because the response to the claim contains the code.
 @Component
 class CouponMailListener extends MailListener<CouponEvent> {

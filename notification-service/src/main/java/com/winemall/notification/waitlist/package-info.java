@@ -1,4 +1,4 @@
-/// Mails to customers in the queues of sales.
+/// Mails to customers on the waitlists of sales.
 @ApplicationModule(allowedDependencies = {"content", "mail"})
 @NullMarked
 package com.winemall.notification.waitlist;

@@ -47,8 +47,8 @@ public class OrderWebhooks {
     static @Nullable WebhookEvent of(OrderOutcome outcome, Instant at) {
         var cause = new Cause(outcome.orderId(), outcome.version(), at);
         return switch (outcome) {
-            // The message is repeated for each new position in the queue, and only the first one
-            // counts.
+            // The message is repeated for each new position in the backorder queue, and only the
+            // first one counts.
             case OrderOutcome.OrderAwaitingStock _ ->
                     new Cause(outcome.orderId(), 0, at).order(WebhookType.ORDER_WAITING);
             case OrderOutcome.OrderCompleted _ -> cause.order(WebhookType.ORDER_ACCEPTED);

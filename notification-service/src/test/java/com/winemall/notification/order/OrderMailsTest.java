@@ -165,7 +165,7 @@ class OrderMailsTest {
     }
 
     @Test
-    void an_order_served_from_the_queue_has_a_mail_of_its_own() {
+    void a_filled_backorder_has_a_mail_of_its_own() {
         var completed =
                 new OrderCompleted(
                         order,
@@ -283,7 +283,7 @@ class OrderMailsTest {
     }
 
     @Test
-    void an_order_in_the_queue_has_its_position() {
+    void a_backorder_has_its_position() {
         var waiting =
                 new OrderAwaitingStock(
                         order, 1, customer, wine, LocalizedText.of("Barolo", "바롤로"), 7, NOW);

@@ -724,7 +724,7 @@ class RestockServiceIT {
     }
 
     @Test
-    void a_served_order_from_the_queue_has_a_mail_of_its_own() {
+    void a_filled_backorder_has_a_mail_of_its_own() {
         register(jane, "en");
 
         OUTCOMES.send(completed(newOrder(), TestClock.now().plusSeconds(1), true));

@@ -26,7 +26,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/// The mails about a queue, a payment or a pick-up never reach a customer in an order that
+/// The mails about a waitlist, a payment or a pick-up never reach a customer in an order that
 /// misleads.
 @NeedsBackends
 class OutdatedMailsIT {
@@ -52,7 +52,7 @@ class OutdatedMailsIT {
                     new FulfilmentMail.OrderCollected(SomeMails.ORDER, SomeMails.DUE));
 
     @Test
-    void a_place_that_is_reported_after_the_call_off_is_withdrawn() {
+    void a_place_that_is_reported_after_the_cancellation_is_withdrawn() {
         database.write(List.of(cancellation));
         finish(claim(), new SendResult.Sent("1"));
 
@@ -63,7 +63,7 @@ class OutdatedMailsIT {
     }
 
     @Test
-    void only_the_call_off_is_sent_of_the_mails_that_wait_about_its_sale() {
+    void only_the_cancellation_is_sent_of_the_mails_that_wait_about_its_sale() {
         var offer =
                 new OfferMail.AllocationOffered(
                         "Noon",
@@ -86,7 +86,7 @@ class OutdatedMailsIT {
     }
 
     @Test
-    void a_call_off_waits_while_the_place_is_being_sent() {
+    void a_cancellation_waits_while_the_place_is_being_sent() {
         database.write(List.of(joined));
         var underWay = claim();
         database.write(List.of(cancellation));
@@ -98,7 +98,7 @@ class OutdatedMailsIT {
     }
 
     @Test
-    void a_place_that_could_not_be_sent_is_not_retried_after_the_end_of_the_queue() {
+    void a_place_that_could_not_be_sent_is_not_retried_after_the_end_of_the_waitlist() {
         database.write(List.of(joined));
         var underWay = claim();
         database.write(List.of(closed));
@@ -111,7 +111,7 @@ class OutdatedMailsIT {
     }
 
     @Test
-    void the_end_of_a_campaign_outdates_the_place_in_its_queue() {
+    void the_end_of_a_campaign_outdates_the_place_on_its_waitlist() {
         var end = mail("spring/queue/9", customer, new OfferMail.QueueClosed("Spring", true, null));
 
         database.write(List.of(joined("spring/queue/8", customer), end));
@@ -131,7 +131,7 @@ class OutdatedMailsIT {
     }
 
     @Test
-    void a_call_off_leaves_the_mails_of_other_sales_and_other_customers() {
+    void a_cancellation_leaves_the_mails_of_other_sales_and_other_customers() {
         var otherSale = joined("evening/queue/7", customer);
         var otherCustomer = joined("noon/queue/8", database.customer("en"));
 

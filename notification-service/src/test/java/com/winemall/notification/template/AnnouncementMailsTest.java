@@ -120,7 +120,8 @@ class AnnouncementMailsTest {
                         new OfferMail.AllocationOffered("May", List.of(share), null, end, null),
                         new OfferMail.AllocationOffered("May", List.of(request), null, end, null),
                         new OfferMail.AllocationReminder("May", List.of(share), null, end),
-                        new OfferMail.AllocationReminder("May", List.of(share, request), null, end));
+                        new OfferMail.AllocationReminder(
+                                "May", List.of(share, request), null, end));
         assertThat(mails).noneMatch(it -> write(it, Language.ENGLISH).text().contains("litre"));
 
         settings =

@@ -961,7 +961,7 @@ class MustacheEmailWriterTest {
     }
 
     @Test
-    void a_release_that_is_called_off_has_the_merchants_words() {
+    void a_release_that_is_cancelled_has_the_merchants_words() {
         var facts = new OfferMail.SaleCancelled("Noon", "The <pallet> fell.", null, false);
 
         var english = WRITER.write(claimed(facts, JANE));

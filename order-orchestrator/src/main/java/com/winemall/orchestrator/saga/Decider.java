@@ -158,7 +158,7 @@ public final class Decider {
             case StockAwaited awaited -> transition.awaitStock(awaited);
             case StockRejected(_, _, var reason, var shortages) ->
                     transition.refused(reply, reason, shortages, null);
-            // The coupon was valid when the order joined the queue. The order goes on without it,
+            // The coupon was valid when the order became a backorder. The order goes on without it,
             // and the customer decides whether to pay the full price.
             case CouponRejected _ when saga.hasWaitedForUnits() -> {
                 transition.stepEnded(pending.step());

@@ -81,8 +81,8 @@ public record Saga(
         return subtotal() - discount + deliveryCost();
     }
 
-    /// Whether the customer had to wait for the units, either in the product's queue or in the
-    /// queue of a sale. The wait in a sale's queue ends before the order is placed.
+    /// Whether the customer had to wait for the units, either as a backorder or on the waitlist of
+    /// a sale. The wait on a waitlist ends before the order is placed.
     public boolean hasWaitedForUnits() {
         return (reservation != null && reservation.fromQueue())
                 || (order.saleId() != null && order.whenOutOfStock() == WhenOutOfStock.BACKORDER);
@@ -121,7 +121,7 @@ public record Saga(
     /// The units that product-service holds for the order.
     ///
     /// @param heldUntil when the hold expires
-    /// @param fromQueue whether the order waited in the product's queue
+    /// @param fromQueue whether the order was backordered
     public record Reservation(List<PricedLine> lines, Instant heldUntil, boolean fromQueue) {
 
         public Reservation {

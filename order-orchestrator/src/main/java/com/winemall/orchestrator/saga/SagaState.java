@@ -6,7 +6,7 @@ public enum SagaState {
     /// Only an order that has a coupon and may have to wait for stock passes through this state.
     CHECK_COUPON,
     CHECK_STOCK,
-    /// Out of stock: the order waits in the product's queue.
+    /// Out of stock: the order is backordered.
     AWAIT_STOCK,
     APPLY_COUPON,
     /// Stock and coupon are reserved; the customer has to pay.

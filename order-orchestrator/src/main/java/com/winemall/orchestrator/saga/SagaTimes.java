@@ -12,7 +12,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 ///   committing the stock after the payment
 /// @param replyTimeout the wait before a command is sent again; doubles with each attempt
 /// @param replyTimeoutMax the limit of that doubling
-/// @param backorderReplyTimeoutMax the limit while the order waits in a product's queue
+/// @param backorderReplyTimeoutMax the limit while the order is backordered
 @ConfigurationProperties("winemall.saga")
 public record SagaTimes(
         Duration budget,
@@ -41,7 +41,7 @@ public record SagaTimes(
         return holdFor(Duration.ZERO).plus(margin);
     }
 
-    /// After this time without a reply, an order in a product's queue counts as stuck.
+    /// After this time without a reply, a backorder counts as stuck.
     public Duration backorderSilenceMax() {
         return backorderReplyTimeoutMax.plus(replyTimeoutMax);
     }

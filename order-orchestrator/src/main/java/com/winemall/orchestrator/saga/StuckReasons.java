@@ -59,8 +59,8 @@ public class StuckReasons {
         if (pending == null) {
             return null;
         }
-        // An order may wait in a product's queue for days, so it only counts as stuck if
-        // product-service stops replying.
+        // A backorder may wait for days, so it only counts as stuck if product-service stops
+        // replying.
         boolean isBackordered = saga.state() == SagaState.AWAIT_STOCK;
         boolean stuck =
                 isBackordered

@@ -150,8 +150,8 @@ final class Transition {
         return definition.step(command.step());
     }
 
-    /// The order waits in the product's queue. The command stays pending and is sent again at
-    /// growing intervals, in case the final reply is lost.
+    /// The order is backordered. The command stays pending and is sent again at growing intervals,
+    /// in case the final reply is lost.
     void awaitStock(StockAwaited awaited) {
         var command = Objects.requireNonNull(pending);
         int attempts = state == SagaState.AWAIT_STOCK ? command.attempts() : 1;

@@ -270,10 +270,10 @@ class DeciderTest {
                 .containsExactly(new OrderStockCommitted(order.orderId(), 4, order.customerId()));
     }
 
-    // In the queue.
+    // In the backorder queue.
 
     @Test
-    void an_order_that_may_wait_joins_the_queue() {
+    void an_order_that_may_wait_becomes_a_backorder() {
         var order = anOrderThatWaits();
 
         var decision = reply(started(order), awaited(order, 3));
@@ -292,7 +292,7 @@ class DeciderTest {
     }
 
     @Test
-    void an_order_served_from_the_queue_gets_the_reservation_window() {
+    void a_filled_backorder_gets_the_reservation_window() {
         var order = anOrderThatWaits();
         var waiting = reply(started(order), awaited(order, 1)).saga();
         now = NOON.plus(Duration.ofHours(3));
@@ -306,7 +306,7 @@ class DeciderTest {
     }
 
     @Test
-    void an_order_from_the_queue_of_a_sale_event_gets_the_reservation_window() {
+    void an_order_from_the_waitlist_of_a_sale_event_gets_the_reservation_window() {
         var order = anOrderFromTheLineOfAnEvent();
 
         var decision =
@@ -377,7 +377,7 @@ class DeciderTest {
     }
 
     @Test
-    void an_order_whose_coupon_ran_out_in_the_queue_is_served_at_the_full_price() {
+    void an_order_whose_coupon_ran_out_while_it_was_backordered_is_served_at_the_full_price() {
         var order = anOrderThatWaitsWithCoupon();
         var waiting = reply(reply(started(order), checked(order)).saga(), awaited(order, 1)).saga();
         var served = reply(waiting, served(order, HELD_UNTIL)).saga();
@@ -399,7 +399,7 @@ class DeciderTest {
     }
 
     @Test
-    void stock_may_be_reserved_before_the_queue_position_arrives() {
+    void stock_may_be_reserved_before_the_backorder_position_arrives() {
         var order = anOrderThatWaits();
 
         var served = reply(started(order), served(order, now.plus(HOLD)));

@@ -241,10 +241,10 @@ class PlaceOrderIT {
                 .isEqualTo(CancelReason.PAYMENT_TIMEOUT);
     }
 
-    // In the queue.
+    // In the backorder queue.
 
     @Test
-    void an_order_in_a_queue_continues_when_stock_arrives() {
+    void a_backorder_continues_when_stock_arrives() {
         var order = mall.bringTo(SagaState.CHECK_STOCK, mall.anOrderThatWaits());
 
         mall.reply("third", awaited(order, 3));

@@ -75,7 +75,7 @@ final class SagaFixtures {
                 null);
     }
 
-    /// In Seoul, once it is served from the queue.
+    /// In Seoul, once its backorder is filled.
     static OrderPlaced withADayToPay(OrderPlaced order) {
         return new OrderPlaced(
                 order.orderId(),

@@ -8,7 +8,7 @@ import com.winemall.order.orders.web.OrderView;
 import java.util.List;
 import java.util.UUID;
 
-/// The state of an order, a coupon or a position in a queue, for the open pages of one customer.
+/// The state of an order, a coupon or a position on a waitlist, for the open pages of one customer.
 ///
 /// @param version grows with every change of the order, the campaign or the release
 public record CustomerUpdate(CustomerId customerId, long version, Frame frame) {
@@ -31,7 +31,7 @@ public record CustomerUpdate(CustomerId customerId, long version, Frame frame) {
         return frame.id();
     }
 
-    /// Returns the frames to send. A queued order gets a second frame with its position.
+    /// Returns the frames to send. A backorder gets a second frame with its position.
     List<Frame> frames() {
         boolean isBackorder =
                 frame.type() == Kind.ORDER

@@ -35,7 +35,7 @@ public record Frame(
     public enum Kind {
         @JsonProperty("order")
         ORDER,
-        /// A position in the queue for stock, for a coupon or for a release.
+        /// The position of a backorder, or one on the waitlist of a campaign or a release.
         @JsonProperty("queue")
         QUEUE,
         @JsonProperty("coupon")

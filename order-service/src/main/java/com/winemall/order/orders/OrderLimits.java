@@ -26,8 +26,8 @@ import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
 /// Refuses an order if its customer holds too much stock without paying, or has let too many orders
-/// end unpaid. It also refuses a reservation if the customer would be queued for too many units of
-/// one product.
+/// end unpaid. It also refuses a backorder if the customer would wait for too many units of one
+/// product.
 ///
 /// The limit of unpaid bottles protects the stock from strangers, so it does not apply to what
 /// staff order or grant, or to what a ballot awards. The merchant can raise it for a customer.
@@ -101,7 +101,8 @@ public class OrderLimits {
                             : limitExceededBy(bottles, order.customerId());
             if (isBackorder(order) && units + line.quantity() > limits.reservedUnitsMax()) {
                 refused.put(
-                        order.id(), new Outcome.TooManyBackordered(units, limits.reservedUnitsMax()));
+                        order.id(),
+                        new Outcome.TooManyBackordered(units, limits.reservedUnitsMax()));
             } else if (lapsedAt != null) {
                 refused.put(order.id(), new Outcome.Paused(lapsedAt.plus(limits.pause())));
             } else if (exceeded.isPresent()) {

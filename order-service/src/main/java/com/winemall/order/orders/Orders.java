@@ -93,7 +93,7 @@ public interface Orders {
     /// @param note for the courier
     record Delivery(OrderId orderId, Fulfilment.Address address, @Nullable String note) {}
 
-    /// @param position in the queue for stock, from 1
+    /// @param position in the backorder queue, from 1
     record CurrentStatus(
             OrderId id,
             CustomerId customerId,

@@ -24,7 +24,7 @@ public interface UnpaidOrders {
     /// including those of sales.
     Unpaid withOfflinePayment(CustomerId customer, int lapsedMax, Instant since);
 
-    /// @return the units that the queued and undecided reservations of these customers ask for
+    /// @return the units that the waiting and undecided backorders of these customers ask for
     Map<CustomerAndProduct, Integer> backorderedBy(Set<CustomerId> customers);
 
     /// @param bottles in orders that can still be paid, or that the saga is deciding about

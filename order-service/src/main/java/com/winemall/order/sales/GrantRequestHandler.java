@@ -10,9 +10,9 @@ import com.winemall.order.orders.core.OrderTimes;
 import com.winemall.order.orders.core.billing.LineItem;
 import com.winemall.order.orders.core.placement.OrderOrigin;
 import com.winemall.order.orders.core.placement.Placement;
+import com.winemall.order.sales.core.AllocationRequest;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.core.SaleStatus;
-import com.winemall.order.sales.core.AllocationRequest;
 import java.time.Clock;
 import java.util.List;
 import java.util.Objects;
@@ -21,9 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
-/// Grants a customer's wish for more units with an ordinary order at the release's price. The
+/// Grants a customer's request for more units with an ordinary order at the release's price. The
 /// release has returned its units by then, so the order draws from the free stock. It gets no units
-/// that are kept for the product's queue.
+/// that are kept for the product's backorders.
 @Component
 public class GrantRequestHandler {
 
@@ -35,7 +35,11 @@ public class GrantRequestHandler {
     private final PlaceOrderHandler placing;
     private final Clock clock;
 
-    GrantRequestHandler(SaleChanges changes, AllocationRequests requests, PlaceOrderHandler placing, Clock clock) {
+    GrantRequestHandler(
+            SaleChanges changes,
+            AllocationRequests requests,
+            PlaceOrderHandler placing,
+            Clock clock) {
         this.changes = changes;
         this.requests = requests;
 
@@ -46,7 +50,8 @@ public class GrantRequestHandler {
     /// @param orderId of the order to place
     public Outcome handle(SaleId saleId, UUID requestId, int quantity, OrderId orderId) {
         // The release is locked, so that its cancellation either sees the order or prevents it.
-        return changes.change(saleId, locked -> grant(locked.current(), requestId, quantity, orderId))
+        return changes.change(
+                        saleId, locked -> grant(locked.current(), requestId, quantity, orderId))
                 .orElseGet(Outcome.NotFound::new);
     }
 
@@ -79,7 +84,7 @@ public class GrantRequestHandler {
                 .addKeyValue("saleId", saleId)
                 .addKeyValue("orderId", orderId)
                 .addKeyValue("quantity", quantity)
-                .log("wish granted");
+                .log("request granted");
         return new Outcome.Granted(granted, order);
     }
 
@@ -94,14 +99,19 @@ public class GrantRequestHandler {
                         0);
         var line = LineItem.agreed(release.plan().productId(), quantity, price);
         return Order.ofSale(
-                id, request.customerId(), List.of(line), terms, OrderTimes.STANDARD, clock.instant());
+                id,
+                request.customerId(),
+                List.of(line),
+                terms,
+                OrderTimes.STANDARD,
+                clock.instant());
     }
 
     public sealed interface Outcome {
 
         record Granted(AllocationRequest request, Order order) implements Outcome {}
 
-        /// The customer has withdrawn the wish or left, or there was none.
+        /// The customer has withdrawn the request or left, or there was none.
         record NotFound() implements Outcome {}
 
         record GrantedBefore(OrderId orderId) implements Outcome {}

@@ -8,9 +8,9 @@ import com.winemall.order.sales.core.Leftover;
 import com.winemall.order.sales.core.LockedOffer;
 import com.winemall.order.sales.core.LockedSale;
 import com.winemall.order.sales.core.Offer;
-import com.winemall.order.sales.core.SaleRefusal;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.core.SalePlan;
+import com.winemall.order.sales.core.SaleRefusal;
 import com.winemall.order.sales.core.SaleStatus;
 import java.time.Clock;
 import java.time.Duration;
@@ -96,7 +96,9 @@ public class RunSaleHandler {
 
     /// @param wanted the quantities of the items that have asked for more units
     private Outcome onceAnswered(
-            SaleId id, Map<SaleId, Integer> wanted, Function<LockedOffer, Optional<SaleRefusal>> rule) {
+            SaleId id,
+            Map<SaleId, Integer> wanted,
+            Function<LockedOffer, Optional<SaleRefusal>> rule) {
         if (wanted.isEmpty()) {
             return new Outcome.Done(awaitUnits(id).leading());
         }
@@ -186,7 +188,7 @@ public class RunSaleHandler {
         return command(id, "leftover chosen", locked -> locked.closing().choose(leftover));
     }
 
-    /// Stops admitting customers to a release. Its entries and its queue stay as they are.
+    /// Stops admitting customers to a release. Its entries and its waitlist stay as they are.
     public Optional<Outcome> pause(SaleId release) {
         return whileOpen(release, "release paused", pool -> pools.pause(pool, BY_OPERATOR));
     }

@@ -21,8 +21,8 @@ public interface Sales {
     /// Inserts a sale, or updates one that is locked.
     void store(Sale sale);
 
-    /// Stores the changed shares and wishes of a sale, and the new entries of its log. The orders
-    /// that they name must be stored already.
+    /// Stores the changed shares and allocation requests of a sale, and the new entries of its log.
+    /// The orders that they name must be stored already.
     void store(SaleId id, SaleEffects effects);
 
     /// Locks the offers that have these items, in the order of their ids. Unknown ids are left out.

@@ -16,7 +16,7 @@ public interface StaffDecisions {
     /// the first entry is not recorded, because it treats all later entrants alike.
     ///
     /// An entrant of a ballot has an entry that is not withdrawn. An entrant of a release has a lot
-    /// that is not drawn, a place in the queue, or an unpaid order.
+    /// that is not drawn, a place on the waitlist, or an unpaid order.
     ///
     /// @param id names this decision
     /// @return false if the member is an entrant

@@ -91,7 +91,7 @@ class HolidayController {
         return find();
     }
 
-    /// Opens the shop at once, or calls a planned holiday off.
+    /// Opens the shop at once, or cancels a planned holiday.
     @Operation(
             summary = "End the shop's holidays",
             description = "The shop takes orders again at once.")

@@ -4,7 +4,7 @@ import com.winemall.contracts.ProductId;
 import java.util.Collection;
 import java.util.Map;
 
-/// The units of wines that no order, queue or sale claims. Only product-service stores them.
+/// The units of wines that no order, backorder or sale claims. Only product-service stores them.
 public interface UnclaimedStock {
 
     /// Call this outside a transaction. Wines are left out if product-service does not answer.

@@ -115,7 +115,8 @@ class TrackingFileTest {
 
     private static List<Row> read(byte[] file, String carrier) {
         return TrackingFile.parcels(
-                ColumnMapping.read(TrackingFile.LAYOUT, SpreadsheetReader.read(file), ColumnChoice.NONE),
+                ColumnMapping.read(
+                        TrackingFile.LAYOUT, SpreadsheetReader.read(file), ColumnChoice.NONE),
                 carrier);
     }
 }

@@ -50,7 +50,9 @@ class OrderLimitsIT {
         var first = customers.getFirst();
         var second = customers.getLast();
         var placed =
-                List.of(order(first, WhenOutOfStock.CANCEL), order(second, WhenOutOfStock.BACKORDER));
+                List.of(
+                        order(first, WhenOutOfStock.CANCEL),
+                        order(second, WhenOutOfStock.BACKORDER));
 
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             var refused =

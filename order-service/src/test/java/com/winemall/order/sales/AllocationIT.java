@@ -387,7 +387,7 @@ class AllocationIT {
     }
 
     @Test
-    void an_allocation_is_called_off_like_a_release() {
+    void an_allocation_is_cancelled_like_a_release() {
         plan(6, ",\"leftover\":{\"to\":\"STAFF\"}");
         list(kim, 2, lee, 2);
         var paid = take(kim, 2, "first").orderId();
@@ -573,11 +573,12 @@ class AllocationIT {
     }
 
     @Test
-    void what_is_not_taken_goes_to_the_wishes_in_the_order_of_the_list() {
+    void what_is_not_taken_goes_to_the_requests_in_the_order_of_the_list() {
         var last = members.add("Choi", true);
         plan(1, ",\"paymentWindow\":\"PT48H\"");
         list(kim, 1, lee, 0, park, 0, last, 0);
-        Stream.of(last, park, lee).forEach(it -> assertThat(request(it, 2).status()).isEqualTo(200));
+        Stream.of(last, park, lee)
+                .forEach(it -> assertThat(request(it, 2).status()).isEqualTo(200));
 
         merchant.command(id, "close");
         var first = placed(lee);

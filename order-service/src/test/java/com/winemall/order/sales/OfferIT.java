@@ -61,7 +61,7 @@ class OfferIT {
     }
 
     @Test
-    void one_click_buys_three_wines_of_which_one_is_called_off_and_then_the_rest() {
+    void one_click_buys_three_wines_of_which_one_is_cancelled_and_then_the_rest() {
         try (var notices = TestTopic.open(Topics.ORDER_QUEUES)) {
             var event = merchant.opened(offerOf(red, white, sweet));
             var order = shop.pay(ordered(event, shop.customer, red, white, sweet));

@@ -26,9 +26,9 @@ import com.winemall.contracts.order.OrderEvent.OrderCancelRequested;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
 import com.winemall.contracts.order.OrderEvent.OrderReduced;
 import com.winemall.contracts.order.OrderEvent.OrderRefunded;
+import com.winemall.contracts.order.SaleNotice.SaleCancelled;
 import com.winemall.contracts.order.SaleNotice.WaitlistClosed;
 import com.winemall.contracts.order.SaleNotice.WaitlistJoined;
-import com.winemall.contracts.order.SaleNotice.SaleCancelled;
 import com.winemall.contracts.product.AllotmentCommand.EarmarkStock;
 import com.winemall.contracts.reply.AllotmentReply.AllotmentTaken;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
@@ -252,7 +252,7 @@ class ReleaseSaleIT {
     // Returned units.
 
     @Test
-    void a_returned_unit_goes_to_the_first_in_the_queue() {
+    void a_returned_unit_goes_to_the_first_on_the_waitlist() {
         var results = open(Topics.ORDER_ENTRIES);
         var event = merchant.opened(plan().quantity(1).withWaitlist());
         var first = newGuest();
@@ -290,7 +290,7 @@ class ReleaseSaleIT {
     }
 
     @Test
-    void a_unit_that_was_sold_at_the_counter_does_not_go_to_the_queue() {
+    void a_unit_that_was_sold_at_the_counter_does_not_go_to_the_waitlist() {
         var event = merchant.opened(plan().quantity(2).withWaitlist());
         var older = enter(event, newGuest());
         var newer = enter(event, newGuest());
@@ -313,7 +313,7 @@ class ReleaseSaleIT {
     }
 
     @Test
-    void an_event_has_its_own_time_to_pay_for_customers_from_its_queue() {
+    void an_event_has_its_own_time_to_pay_for_customers_from_its_waitlist() {
         var event = merchant.opened(plan().quantity(1).withWaitlist());
         var first = newGuest();
         var second = newGuest();
@@ -339,7 +339,7 @@ class ReleaseSaleIT {
     }
 
     @Test
-    void a_customer_leaves_the_queue_and_the_others_move_up() {
+    void a_customer_leaves_the_waitlist_and_the_others_move_up() {
         var event = merchant.opened(plan().quantity(1).withWaitlist());
         var admitted = newGuest();
         var second = newGuest();
@@ -367,7 +367,7 @@ class ReleaseSaleIT {
     }
 
     @Test
-    void a_deleted_account_loses_its_place_in_the_queue_and_the_others_move_up() {
+    void a_deleted_account_loses_its_place_on_the_waitlist_and_the_others_move_up() {
         var event = merchant.opened(plan().quantity(1).withWaitlist());
         var admitted = newGuest();
         var gone = newGuest();
@@ -389,7 +389,7 @@ class ReleaseSaleIT {
     }
 
     @Test
-    void without_a_queue_a_returned_unit_is_for_the_next_customer() {
+    void without_a_waitlist_a_returned_unit_is_for_the_next_customer() {
         var event = merchant.opened(plan().quantity(1));
         var first = newGuest();
         var entry = enter(event, first);
@@ -776,7 +776,8 @@ class ReleaseSaleIT {
         var joined = (WaitlistJoined) queues.await(it -> it.customerId().equals(late.id()));
         assertThat(joined.position()).isEqualTo(1);
         var unserved =
-                queues.await(it -> it instanceof WaitlistClosed && it.customerId().equals(late.id()));
+                queues.await(
+                        it -> it instanceof WaitlistClosed && it.customerId().equals(late.id()));
         assertThat(unserved.eventName()).isEqualTo("Noon");
         assertThat(unserved.ticket()).isEqualTo(joined.ticket());
         assertThat(me(event, guest).text("orderId")).isEqualTo(entry.text("orderId"));
@@ -792,7 +793,7 @@ class ReleaseSaleIT {
         assertThat(merchant.view(event).number("remaining")).isZero();
     }
 
-    // Calling off.
+    // Cancelling.
 
     @Test
     void calling_an_event_off_cancels_and_refunds_its_orders_and_tells_each_customer_once() {
@@ -847,7 +848,7 @@ class ReleaseSaleIT {
     }
 
     @Test
-    void a_call_off_that_fails_halfway_goes_on_where_it_stopped() {
+    void a_cancellation_that_fails_halfway_goes_on_where_it_stopped() {
         var event = merchant.opened(plan().quantity(120));
         rush(Stream.generate(this::newGuest).limit(120).toList(), event, 1);
         // Until the event is settled, steps tell no customer, and none of them would fail.
@@ -887,7 +888,7 @@ class ReleaseSaleIT {
     }
 
     @Test
-    void a_call_off_cancels_orders_before_all_admissions_are_stored() {
+    void a_cancellation_cancels_orders_before_all_admissions_are_stored() {
         var event = merchant.opened(plan().quantity(2));
         var guest = newGuest();
         var order = enter(event, guest).orderId();
@@ -912,7 +913,7 @@ class ReleaseSaleIT {
     // More units.
 
     @Test
-    void more_units_for_a_sold_out_event_go_to_its_queue_first() {
+    void more_units_for_a_sold_out_event_go_to_its_waitlist_first() {
         warehouse.has(wine, 4);
         var event = merchant.opened(plan().quantity(1).withWaitlist());
         var guests = Stream.generate(this::newGuest).limit(3).toList();
@@ -963,7 +964,7 @@ class ReleaseSaleIT {
     // Requests for more.
 
     @Test
-    void what_an_event_leaves_goes_to_its_wishes_before_it_is_returned() {
+    void what_an_event_leaves_goes_to_its_requests_before_it_is_returned() {
         var event = merchant.opened(plan().quantity(5));
         var guests = Stream.generate(this::newGuest).limit(3).toList();
         for (var guest : guests) {
@@ -999,7 +1000,7 @@ class ReleaseSaleIT {
     }
 
     @Test
-    void staff_grant_a_late_wish_once_from_what_is_for_sale() {
+    void staff_grant_a_late_request_once_from_what_is_for_sale() {
         var event = merchant.opened(plan().quantity(5));
         var guest = newGuest();
         var entry = enter(event, guest);
@@ -1038,7 +1039,7 @@ class ReleaseSaleIT {
     }
 
     @Test
-    void staff_grant_a_wish_beyond_the_customers_limit_of_unpaid_bottles() {
+    void staff_grant_a_request_beyond_the_customers_limit_of_unpaid_bottles() {
         var event = merchant.opened(plan().quantity(5));
         var guest = newGuest();
         var entry = enter(event, guest);
@@ -1056,7 +1057,7 @@ class ReleaseSaleIT {
     }
 
     @Test
-    void staff_see_wishes_in_order_without_those_withdrawn_and_those_of_former_customers() {
+    void staff_see_requests_in_order_without_those_withdrawn_and_those_of_former_customers() {
         var event = merchant.opened(plan().quantity(5));
         var guests = Stream.generate(this::newGuest).limit(4).toList();
         guests.forEach(guest -> {
@@ -1396,7 +1397,7 @@ class ReleaseSaleIT {
     }
 
     @Test
-    void bottles_that_a_winner_cancels_go_to_the_queue_once_the_stock_has_them() {
+    void bottles_that_a_winner_cancels_go_to_the_waitlist_once_the_stock_has_them() {
         var event = merchant.opened(plan().quantity(3).perCustomer(3).withWaitlist());
         var winner = newGuest();
         var next = newGuest();

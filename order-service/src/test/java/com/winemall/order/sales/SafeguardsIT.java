@@ -136,7 +136,7 @@ class SafeguardsIT {
     }
 
     @Test
-    void the_people_in_a_lottery_are_told_when_it_is_called_off() {
+    void the_people_in_a_lottery_are_told_when_it_is_cancelled() {
         var event =
                 merchant.created(
                         plan().startsAt(TestClock.now().plusSeconds(300))

@@ -175,7 +175,7 @@ class StaffInSalesIT {
     }
 
     @Test
-    void the_queue_of_a_release_is_protected_in_the_same_way() {
+    void the_waitlist_of_a_release_is_protected_in_the_same_way() {
         var release = merchant.opened(plan().quantity(1).withWaitlist());
         var waiting = shop.newStaff("SUPPORT");
         var deciding = shop.newStaff("SUPPORT");

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// @param available units that a new order can have now
 /// @param forSale see [NewProduct#takesOrders]
 /// @param advertised false while its advertisement is suspended
-/// @param waiting orders in the product's queue
+/// @param waiting backorders of the product
 /// @param photo the address of the merchant's first photo
 /// @param photos the addresses of all photos, beginning with `photo`
 @JsonInclude(JsonInclude.Include.ALWAYS)

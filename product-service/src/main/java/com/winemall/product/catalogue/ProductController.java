@@ -349,7 +349,7 @@ class ProductController {
             @NotNull Map<String, @Nullable Object> change) {}
 
     /// @param openOrders only for a product that was taken off sale: its orders that are unpaid,
-    ///   queued, or paid and not sent yet, at most the oldest thousand. They are not cancelled
+    ///   backordered, or paid and not sent yet, at most the oldest thousand. They are not cancelled
     @JsonInclude(JsonInclude.Include.NON_NULL)
     record ChangedProduct(@JsonUnwrapped Product product, @Nullable List<OrderId> openOrders) {}
 }

@@ -29,8 +29,8 @@ import org.springframework.stereotype.Repository;
 public class ProductQueries {
 
     /// An expired hold does not count, even before the sweeper has ended it, unless its units
-    /// belong to an open sale. While orders are queued for a product, new orders can have what was
-    /// free when the queue began.
+    /// belong to an open sale. While there are backorders for a product, new orders can have what
+    /// was free when the backorder queue began.
     private static final String UNCLAIMED_FROM_STOCK =
             """
             case

@@ -1,8 +1,8 @@
 package com.winemall.product.imports;
 
 import com.winemall.contracts.ProductId;
-import com.winemall.product.catalogue.ProductUsage;
 import com.winemall.product.catalogue.NewProduct;
+import com.winemall.product.catalogue.ProductUsage;
 import com.winemall.product.imports.ImportRemark.Code;
 import com.winemall.product.imports.ImportResult.ChangedCell;
 import com.winemall.product.imports.ImportResult.InvalidCell;

@@ -5,9 +5,9 @@ import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.ProductId;
-import com.winemall.product.catalogue.ProductUsage;
 import com.winemall.product.catalogue.NewProduct;
 import com.winemall.product.catalogue.ProductRows;
+import com.winemall.product.catalogue.ProductUsage;
 import com.winemall.product.imports.KeptWine.Reason;
 import java.sql.ResultSet;
 import java.sql.SQLException;

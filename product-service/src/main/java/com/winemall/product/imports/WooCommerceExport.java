@@ -58,7 +58,9 @@ final class WooCommerceExport {
         var body = sheet.subList(1, sheet.size());
         var export = new WooCommerceExport(head.cells(), body);
         var titles = Stream.concat(head.cells().stream(), export.attributes.stream()).toList();
-        return Stream.concat(Stream.of(new SpreadsheetReader.Row(head.number(), titles)), export.wines(body))
+        return Stream.concat(
+                        Stream.of(new SpreadsheetReader.Row(head.number(), titles)),
+                        export.wines(body))
                 .toList();
     }
 
@@ -79,7 +81,8 @@ final class WooCommerceExport {
                 .map(row -> completed(row, parents.get(cell(row, "Parent"))));
     }
 
-    private SpreadsheetReader.Row completed(SpreadsheetReader.Row row, SpreadsheetReader.@Nullable Row parent) {
+    private SpreadsheetReader.Row completed(
+            SpreadsheetReader.Row row, SpreadsheetReader.@Nullable Row parent) {
         var cells = cells(row);
         var inherited = parent == null ? List.<String>of() : cells(parent);
         for (int column = 0; column < inherited.size(); column++) {

@@ -165,7 +165,8 @@ class StockUpdateController {
             @Nullable UUID productId,
             @Nullable @Size(max = 100) String sku,
             @Nullable @Size(max = 500) String barcode,
-            @NotNull @Min(-StockReport.QUANTITY_MAX) @Max(StockReport.QUANTITY_MAX) Integer quantity)
+            @NotNull @Min(-StockReport.QUANTITY_MAX) @Max(StockReport.QUANTITY_MAX)
+                    Integer quantity)
             implements StrictBody {
 
         WineNumber wine() {

@@ -5,16 +5,16 @@ import static java.util.stream.Collectors.toList;
 import static java.util.stream.Collectors.toSet;
 
 import com.winemall.contracts.ProductId;
-import com.winemall.product.stock.CorrectStockHandler;
-import com.winemall.product.stock.StockMovement;
-import com.winemall.product.stock.MovementAuthors;
-import com.winemall.product.stock.SellAtCounterHandler;
-import com.winemall.product.stock.CounterSaleSources;
 import com.winemall.product.pointofsale.NumberedWines.Candidate;
 import com.winemall.product.pointofsale.NumberedWines.Match;
 import com.winemall.product.pointofsale.StockUpdateResult.Outcome;
 import com.winemall.product.pointofsale.StockUpdateResult.StockLineResult;
 import com.winemall.product.pointofsale.StockUpdateResult.WineStockChange;
+import com.winemall.product.stock.CorrectStockHandler;
+import com.winemall.product.stock.CounterSaleSources;
+import com.winemall.product.stock.MovementAuthors;
+import com.winemall.product.stock.SellAtCounterHandler;
+import com.winemall.product.stock.StockMovement;
 import com.winemall.starter.clients.api.DepartureLookupApi.Departure;
 import java.time.Clock;
 import java.time.Duration;
@@ -137,7 +137,9 @@ class UpdateStockHandler {
                 switch (update.kind()) {
                     case COUNT -> reports.changeFor(wine.id(), fresh.getFirst(), own.departures());
                     case DIFFERENCES ->
-                            fresh.stream().mapToInt(StockReport::quantity).reduce(0, Math::addExact);
+                            fresh.stream()
+                                    .mapToInt(StockReport::quantity)
+                                    .reduce(0, Math::addExact);
                 };
         Optional<CounterSaleSources> taking;
         if (update.isPreview()) {

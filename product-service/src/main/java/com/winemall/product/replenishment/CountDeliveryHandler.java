@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Adds a delivery of the factory to the stock, and counts it towards the product's request. Units
+/// Adds a delivery of the supplier to the stock, and counts it towards the product's request. Units
 /// that were not requested are stock as well.
 @Component
 @Transactional
@@ -18,7 +18,7 @@ class CountDeliveryHandler {
 
     private static final Logger log = LoggerFactory.getLogger(CountDeliveryHandler.class);
 
-    /// A request that failed still accepts a delivery for this time: the factory may have accepted
+    /// A request that failed still accepts a delivery for this time: the supplier may have accepted
     /// the order although its answer was lost.
     private static final Duration LATE_DELIVERY_MAX = Duration.ofDays(7);
 
@@ -38,7 +38,7 @@ class CountDeliveryHandler {
         var counted = replenishments.count(delivery, now.minus(LATE_DELIVERY_MAX), now);
         switch (counted) {
             case COUNTED ->
-                    // The prefix keeps the factory's ids apart from the references of other
+                    // The prefix keeps the supplier's ids apart from the references of other
                     // receipts.
                     receiving.handle(
                             delivery.productId(),

@@ -17,7 +17,7 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Receives the factory's delivery notices. [SignedBodies] has verified their signatures.
+/// Receives the supplier's delivery notices. [SignedBodies] has verified their signatures.
 @RestController
 class DeliveryController {
 
@@ -28,7 +28,7 @@ class DeliveryController {
     }
 
     @Operation(
-            summary = "Receive the factory's signed report of a delivery",
+            summary = "Receive the supplier's signed report of a delivery",
             description =
                     """
                     Each `deliveryId` is counted only once. The quantity is 1 to 1,000,000.
@@ -52,7 +52,7 @@ class DeliveryController {
         };
     }
 
-    /// @param deliveryId given by the factory; the same id again has no effect
+    /// @param deliveryId given by the supplier; the same id again has no effect
     record DeliveryNotice(
             @NotBlank @Size(max = 200) String deliveryId,
             @NotNull ProductId productId,

@@ -5,7 +5,7 @@ import com.winemall.audit.Invariant;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/// Compares the factory's deliveries with the stock ledger and with the requests.
+/// Compares the supplier's deliveries with the stock ledger and with the requests.
 @Configuration(proxyBeanMethods = false)
 class DeliveryInvariants {
 

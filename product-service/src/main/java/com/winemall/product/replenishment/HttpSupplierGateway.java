@@ -19,13 +19,13 @@ import org.springframework.web.client.ResourceAccessException;
 import org.springframework.web.client.RestClient;
 import org.springframework.web.client.RestClientResponseException;
 
-/// The factory's HTTP interface, behind a circuit breaker.
+/// The supplier's HTTP interface, behind a circuit breaker.
 @Component
 class HttpSupplierGateway implements SupplierGateway {
 
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
 
-    /// For one call. The factory is known to take ten seconds.
+    /// For one call. The supplier is known to take ten seconds.
     private static final Duration TIME_LIMIT = Duration.ofSeconds(15);
 
     private final RestClient http;
@@ -33,7 +33,9 @@ class HttpSupplierGateway implements SupplierGateway {
 
     @Autowired
     HttpSupplierGateway(
-            SupplierSettings settings, RestClient.Builder builder, CircuitBreakerRegistry breakers) {
+            SupplierSettings settings,
+            RestClient.Builder builder,
+            CircuitBreakerRegistry breakers) {
         this(TIME_LIMIT, settings, builder, breakers);
     }
 
@@ -91,7 +93,7 @@ class HttpSupplierGateway implements SupplierGateway {
                 && !status.isSameCodeAs(HttpStatus.REQUEST_TIMEOUT);
     }
 
-    /// The connection to the factory. Its circuit breaker is configured under `resilience4j`.
+    /// The connection to the supplier. Its circuit breaker is configured under `resilience4j`.
     @ConfigurationProperties("winemall.replenishment.factory")
     record SupplierSettings(@DefaultValue("http://127.0.0.1:8090") String url) {}
 }

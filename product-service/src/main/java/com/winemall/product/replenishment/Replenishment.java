@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A request for more of a product.
 ///
-/// @param attempts calls made to the factory
+/// @param attempts calls made to the supplier
 /// @param lastError of the last failed call
 public record Replenishment(
         ReplenishmentId id,
@@ -20,13 +20,13 @@ public record Replenishment(
         Instant updatedAt) {
 
     public enum Status {
-        /// The factory has not accepted the order yet.
+        /// The supplier has not accepted the order yet.
         OPEN,
-        /// The factory has accepted the order, and may have delivered a part of it.
+        /// The supplier has accepted the order, and may have delivered a part of it.
         ORDERED,
         /// All of it was delivered.
         FULFILLED,
-        /// The last call failed, or the factory refused the order.
+        /// The last call failed, or the supplier refused the order.
         FAILED
     }
 }

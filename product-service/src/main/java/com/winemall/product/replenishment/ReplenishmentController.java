@@ -23,7 +23,7 @@ class ReplenishmentController {
     }
 
     @Operation(
-            summary = "List the requests to the factory",
+            summary = "List the requests to the supplier",
             description =
                     """
                     The newest request comes first. `attempts` counts the calls that were made to

@@ -23,7 +23,7 @@ import org.springframework.jdbc.core.SimplePropertyRowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
-/// Requests to the factory, and its deliveries. A transaction that changes both a request and its
+/// Requests to the supplier, and its deliveries. A transaction that changes both a request and its
 /// product's stock locks the stock first.
 @Repository
 class Replenishments {
@@ -101,8 +101,8 @@ class Replenishments {
                 .list();
     }
 
-    /// The factory has accepted the order. This method and the next three have no effect unless the
-    /// request is OPEN.
+    /// The supplier has accepted the order. This method and the next three have no effect unless
+    /// the request is OPEN.
     void ordered(ReplenishmentId id, Instant now) {
         jdbc.sql(
                         """
@@ -197,7 +197,7 @@ class Replenishments {
     /// Counts a delivery towards the request that is waiting for its product. Each delivery id is
     /// counted only once.
     ///
-    /// @param failedSince a request that failed after this may have reached the factory all the
+    /// @param failedSince a request that failed after this may have reached the supplier all the
     ///   same
     Outcome count(DeliveryNotice delivery, Instant failedSince, Instant now) {
         if (!lockStock(delivery.productId())) {
@@ -277,7 +277,7 @@ class Replenishments {
                 .isPresent();
     }
 
-    /// A delivery means that the factory has accepted the order, whatever it answered. A failed
+    /// A delivery means that the supplier has accepted the order, whatever it answered. A failed
     /// request stays failed until all of it is delivered.
     private void countForRequest(DeliveryNotice delivery, Instant now) {
         jdbc.sql(

@@ -93,7 +93,7 @@ class SignedBodies extends RequestBodyAdviceAdapter {
         }
     }
 
-    /// @param secret key of the factory's signatures: `whsec_` and the key in base64
+    /// @param secret key of the supplier's signatures: `whsec_` and the key in base64
     @ConfigurationProperties("winemall.replenishment.deliveries")
     record DeliverySettings(@Nullable Secret secret) {}
 }

@@ -27,7 +27,7 @@ import org.springframework.transaction.support.TransactionOperations;
 import org.springframework.validation.annotation.Validated;
 
 /// Opens a request for each product that runs low, unless one is already under way. It then calls
-/// the factory until the factory accepts the order or the last retry has failed.
+/// the supplier until the supplier accepts the order or the last retry has failed.
 @Component
 class SupplierCalls extends LeasedJob<Replenishment> implements StockWatcher {
 
@@ -37,7 +37,7 @@ class SupplierCalls extends LeasedJob<Replenishment> implements StockWatcher {
 
     private static final Logger log = LoggerFactory.getLogger(SupplierCalls.class);
 
-    /// The factory is an old system, and more concurrent calls would only slow it down.
+    /// The supplier is an old system, and more concurrent calls would only slow it down.
     private static final int CALLS_MAX = 3;
 
     /// The lease must be longer than the connect timeout and the time limit of a call together.
@@ -106,7 +106,7 @@ class SupplierCalls extends LeasedJob<Replenishment> implements StockWatcher {
         switch (supplier.order(request)) {
             case SupplierGateway.Accepted _ -> {
                 replenishments.ordered(request.id(), clock.instant());
-                logged(Level.INFO, request).log("ordered from the factory");
+                logged(Level.INFO, request).log("ordered from the supplier");
             }
             case SupplierGateway.Refused(var reason) -> fail(request, reason);
             case SupplierGateway.Failed(var reason) -> retry(request, reason);
@@ -127,7 +127,7 @@ class SupplierCalls extends LeasedJob<Replenishment> implements StockWatcher {
         logged(Level.WARN, request)
                 .addKeyValue("reason", reason)
                 .addKeyValue("retryIn", delay)
-                .log("factory call failed");
+                .log("supplier call failed");
     }
 
     /// Marks the request as failed. The stock manager gets a mail, and operators get a dead letter
@@ -187,7 +187,7 @@ class SupplierCalls extends LeasedJob<Replenishment> implements StockWatcher {
     /// @param retryDelays the wait before each retry. If the last retry fails, the request has
     ///   failed
     /// @param restAfterFailure how long after a failed request no new one is opened for the
-    ///   product. The factory would fail again, and the stock manager would get another mail
+    ///   product. The supplier would fail again, and the stock manager would get another mail
     @Validated
     @ConfigurationProperties("winemall.replenishment")
     record ReplenishmentSettings(

@@ -1,4 +1,4 @@
-/// Orders products from the factory when they run low, and counts its deliveries.
+/// Orders products from the supplier when they run low, and counts its deliveries.
 @ApplicationModule(allowedDependencies = {"stock"})
 @NullMarked
 package com.winemall.product.replenishment;

@@ -1,7 +1,7 @@
 package com.winemall.product.search;
 
-import com.winemall.product.vocabulary.SearchText;
 import com.winemall.product.vocabulary.PhoneticKey;
+import com.winemall.product.vocabulary.SearchText;
 import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -36,7 +36,8 @@ final class Compounds {
     static List<String> split(List<String> words, Set<String> known) {
         List<String> parts = new ArrayList<>();
         for (var word : words) {
-            parts.addAll(PhoneticKey.isKorean(word) ? split(syllables(word), 0, known) : List.of(word));
+            parts.addAll(
+                    PhoneticKey.isKorean(word) ? split(syllables(word), 0, known) : List.of(word));
         }
         return parts.stream().filter(part -> !part.isEmpty()).distinct().toList();
     }

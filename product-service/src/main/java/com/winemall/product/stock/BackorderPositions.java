@@ -5,7 +5,7 @@ import com.winemall.starter.messaging.outbox.Outbox;
 import java.time.Duration;
 import org.springframework.stereotype.Component;
 
-/// Tells orders that are queued for stock their new positions.
+/// Announces the new positions of backorders.
 @Component
 class BackorderPositions implements PollingJob {
 

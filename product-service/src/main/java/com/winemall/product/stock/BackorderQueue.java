@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Gives free units to queued orders and to planned sales, first come, first served.
+/// Gives free units to backorders and to planned sales, first come, first served.
 final class BackorderQueue {
 
     private final Shortages shortages;
@@ -23,13 +23,14 @@ final class BackorderQueue {
         this.holds = holds;
     }
 
-    /// Paid orders that are short come before the queue. Stops at the first order that wants more
-    /// than there is.
+    /// Paid orders that are short come before the backorders. Stops at the first order that wants
+    /// more than there is.
     void serve(Stock stock) {
         shortages.settle(stock);
         for (var head = stock.head(); head != null; head = stock.head()) {
             if (!(head.state() instanceof State.Waiting waiting)) {
-                throw new IllegalStateException(head + " is in the queue, but not WAITING");
+                throw new IllegalStateException(
+                        head + " is in the backorder queue, but not WAITING");
             }
             earmarks.fill(stock, waiting.sequence());
             boolean tooLate = !now.isBefore(waiting.waitUntil());
@@ -47,8 +48,8 @@ final class BackorderQueue {
             holds.put(next);
             announcements.add(ReservationReplies.ofBackorder(next, stock));
         }
-        // The other sales get units only when the queue is empty, because queued orders that are
-        // not loaded may have come before them.
+        // The other sales get units only when no backorder waits, because backorders that are not
+        // loaded may have come before them.
         if (stock.waiting() == 0) {
             earmarks.fill(stock, Long.MAX_VALUE);
         }

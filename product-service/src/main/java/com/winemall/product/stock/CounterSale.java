@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Takes units that have already left the shop out of those on hand, beginning with the weakest
-/// claim (ADR 88). The caller writes the ledger, and serves the queue.
+/// claim (ADR 88). The caller writes the ledger, and fills the backorders.
 final class CounterSale {
 
     private final Stock stock;

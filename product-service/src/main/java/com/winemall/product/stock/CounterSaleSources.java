@@ -1,8 +1,8 @@
 package com.winemall.product.stock;
 
-import io.swagger.v3.oas.annotations.media.Schema;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.SaleId;
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.List;
 
 /// Where the units of a sale at the counter come from.
@@ -19,7 +19,8 @@ public record CounterSaleSources(
         List<FromOrder> paidOrders,
         int unknown) {
 
-    public static final CounterSaleSources NOTHING = new CounterSaleSources(0, List.of(), List.of(), List.of(), 0);
+    public static final CounterSaleSources NOTHING =
+            new CounterSaleSources(0, List.of(), List.of(), List.of(), 0);
 
     /// Names the offers in place of their items.
     CounterSaleSources withOffers(OfferItems items) {

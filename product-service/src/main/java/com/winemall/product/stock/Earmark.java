@@ -11,8 +11,8 @@ import com.winemall.contracts.reply.AllotmentReply.StockEarmarked;
 /// @param version of the sale's plan
 /// @param wanted the units that the sale asks for; 0 once it has its allotment
 /// @param units set aside so far; may exceed `wanted` if more were received for the sale
-/// @param behind a sequence in the product's queue. Orders up to it came before the sale, and get
-///   units first
+/// @param behind a sequence in the product's backorder queue. Orders up to it came before the sale,
+///   and get units first
 public record Earmark(
         SaleId saleId,
         ProductId productId,

@@ -15,7 +15,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// The earmarks of the products in one batch. Earmarks that lack units compete for them with the
-/// orders in the product's queue: first come, first served.
+/// product's backorders: first come, first served.
 final class Earmarks {
 
     private final Map<SaleId, Earmark> all = new HashMap<>();
@@ -68,7 +68,7 @@ final class Earmarks {
         return notices;
     }
 
-    /// Gives free units to the sales that lack some and came before the queued order with this
+    /// Gives free units to the sales that lack some and came before the backorder with this
     /// sequence.
     void fill(Stock stock, long before) {
         var missing =

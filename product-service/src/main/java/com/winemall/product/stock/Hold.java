@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// @param saleId the sale that the units belong to
 /// @param title of the product when it was reserved; absent if there is no such product
 /// @param unitPrice in minor units, when it was reserved
-/// @param isBackorder whether the order is or was queued for stock
+/// @param isBackorder whether the order is or was backordered
 public record Hold(
         OrderId orderId,
         ProductId productId,
@@ -42,8 +42,8 @@ public record Hold(
         return with(units, title, unitPrice, state);
     }
 
-    /// Returns the hold of a queued order that gets its units. It has the current price, not the
-    /// price at the time when the order joined the queue.
+    /// Returns the hold of a backorder that gets its units. It has the current price, not the price
+    /// at the time when the order became a backorder.
     Hold served(Stock stock, Instant expiresAt) {
         return with(quantity, stock.title(), stock.price(), new State.Held(expiresAt));
     }
@@ -79,9 +79,10 @@ public record Hold(
         /// The units are not for sale until the saga decides or the hold expires.
         record Held(Instant expiresAt) implements State {}
 
-        /// The order is queued and has no units yet.
+        /// The order is backordered and has no units yet.
         ///
-        /// @param sequence grows along the queue; not the position, because orders leave the queue
+        /// @param sequence grows along the backorder queue; not the position, because orders leave
+        ///   the queue
         /// @param position from 1, as the customer was last told
         /// @param holdWhenServed how long the units are held once they are there
         record Waiting(long sequence, int position, Instant waitUntil, Duration holdWhenServed)

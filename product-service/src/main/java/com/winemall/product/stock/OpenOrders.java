@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// Orders that have units of a product or wait for them, until they are sent.
 public interface OpenOrders {
 
-    /// The oldest thousand that are unpaid, queued, or paid and not sent yet.
+    /// The oldest thousand that are unpaid, backordered, or paid and not sent yet.
     List<OrderId> all(ProductId productId);
 
     /// The oldest thousand that have units and are not paid.

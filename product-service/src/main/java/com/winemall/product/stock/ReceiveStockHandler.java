@@ -9,7 +9,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Adds received units to the stock, once for each reference, and serves the queue from them.
+/// Adds received units to the stock, once for each reference, and fills the backorders from them.
 @Component
 @Transactional
 public class ReceiveStockHandler {
@@ -31,7 +31,7 @@ public class ReceiveStockHandler {
                 .orElse(Outcome.UNKNOWN_PRODUCT);
     }
 
-    /// Gives the received units to an offer, ahead of the queue.
+    /// Gives the received units to an offer, ahead of the backorders.
     ///
     /// @return empty if the offer is not planned or open with this product
     public Optional<Outcome> handleFor(

@@ -1,6 +1,6 @@
 package com.winemall.product.stock;
 
-/// When a product is ordered from the factory, and how much of it.
+/// When a product is ordered from the supplier, and how much of it.
 ///
 /// @param point number of available units at which more are ordered; below 0 to order only after a
 ///   refused reservation

@@ -69,12 +69,12 @@ final class ReservationReplies {
         return new StockReserved(commandId, orderId, reserved, isBackorder, heldUntil);
     }
 
-    /// The reply for a queued order that has moved up.
+    /// The reply for a backorder that has moved up.
     static StockReply ofWaiting(Hold hold) {
         return of(hold.commandId(), hold.orderId(), List.of(hold), Map.of());
     }
 
-    /// What has become of a queued order: it has got its units, or waited too long.
+    /// What has become of a backorder: it has got its units, or waited too long.
     static StockReply ofBackorder(Hold hold, Stock stock) {
         return of(hold.commandId(), hold.orderId(), List.of(hold), Map.of(hold.productId(), stock));
     }

@@ -51,10 +51,10 @@ final class Reservations {
             holdAll(command, wanted);
         } else if (command.saleId() != null) {
             // Only the sale's allotment is too small, so nothing is reordered. The order does not
-            // join the product's queue, because sales have queues of their own.
+            // join the product's backorder queue, because sales have queues of their own.
             refuse(command, wanted, CancelReason.STOCK_OUT);
         } else if (command.whenOutOfStock() == WhenOutOfStock.BACKORDER && wanted.size() == 1) {
-            // An order that joins the queue triggers a reorder only if no units are left for sale.
+            // A new backorder triggers a reorder only if no units are left for sale.
             tooLow.stream().filter(stock -> stock.available() == 0).forEach(Stock::markShort);
             addBackorder(command, wanted);
         } else {
@@ -63,9 +63,9 @@ final class Reservations {
         }
     }
 
-    /// A product that is off sale can still be ordered in a sale, and for wishes that staff grant
-    /// afterwards. Such wishes are recognised by their agreed price, which other orders do not
-    /// have.
+    /// A product that is off sale can still be ordered in a sale, and for allocation requests that
+    /// staff grant afterwards. Such requests are recognised by their agreed price, which other
+    /// orders do not have.
     private boolean isForSale(ReserveStock command, ProductId productId) {
         var stock = stocks.get(productId);
         return stock != null

@@ -14,7 +14,8 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Carries out one [RestoreStock]. The order was paid, so it gets its units ahead of the queue.
+/// Carries out one [RestoreStock]. The order was paid, so it gets its units ahead of the
+/// backorders.
 final class Restoration {
 
     private final RestoreStock command;
@@ -131,7 +132,7 @@ final class Restoration {
         note(sold, line, units);
     }
 
-    /// Unlike [Returns], this does not serve the queue, which would take the units.
+    /// Unlike [Returns], this does not fill the backorders, which would take the units.
     private void displace(Stock stock, Hold hold) {
         if (hold.state() instanceof State.Held) {
             holds.put(hold.to(new State.Released()));

@@ -151,9 +151,9 @@ final class SaleStock {
     }
 
     /// Raises the units that an open allotment has given up to these totals, as far as no order has
-    /// them. Units are written off before the queue is served, so that no order gets them. Those
-    /// that the counter has just taken are written off at the cost of the weakest claims, as if the
-    /// counter had come second (ADR 88).
+    /// them. Units are written off before the backorders are filled, so that no order gets them.
+    /// Those that the counter has just taken are written off at the cost of the weakest claims, as
+    /// if the counter had come second (ADR 88).
     private void shrink(SaleId saleId, int givenBack, int writtenOff, @Nullable String reason) {
         var open = allotments.open(saleId);
         if (open == null) {
@@ -197,12 +197,15 @@ final class SaleStock {
         return targetRelease == null
                 ? reply
                 : new AllotmentReturned(
-                        reply.commandId(), reply.saleId(), reply.quantity(), unitsOf(targetRelease));
+                        reply.commandId(),
+                        reply.saleId(),
+                        reply.quantity(),
+                        unitsOf(targetRelease));
     }
 
     /// Transfers the rest of an allotment to another sale, or releases it if no sale can take it.
-    /// The other sale gets the units ahead of the queue, so that they are never on the shelf in
-    /// between.
+    /// The other sale gets the units ahead of the backorders, so that they are never on the shelf
+    /// in between.
     private void passOn(ProductId productId, int units, @Nullable SaleId targetRelease) {
         if (targetRelease == null || units == 0 || !sells(targetRelease, productId)) {
             release(productId, units);
@@ -220,7 +223,8 @@ final class SaleStock {
                 + (earmark == null ? 0 : earmark.units());
     }
 
-    /// Sets free units aside for a planned or open sale, ahead of the queue and of other sales.
+    /// Sets free units aside for a planned or open sale, ahead of the backorders and of other
+    /// sales.
     void keep(SaleId saleId, Stock stock, int units) {
         var earmark = earmarks.of(saleId);
         stock.holdForBackorder(units);

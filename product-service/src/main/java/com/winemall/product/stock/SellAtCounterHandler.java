@@ -37,7 +37,9 @@ public class SellAtCounterHandler {
     /// Takes units that a count has not found, in the same order as those of a sale.
     public Optional<CounterSaleSources> writeOff(
             ProductId productId, int units, String reference, String reason) {
-        return take(new StockMovement(productId, StockMovement.Kind.CORRECTED, -units, reference, reason));
+        return take(
+                new StockMovement(
+                        productId, StockMovement.Kind.CORRECTED, -units, reference, reason));
     }
 
     /// See [StockBatch#returnToCounter].

@@ -81,7 +81,8 @@ final class Shortages {
         }
         book(stock, sum(paid));
         movements.add(loss);
-        return new CounterSaleSources(onHand.free(), onHand.sales(), onHand.unpaidOrders(), paid, unknown);
+        return new CounterSaleSources(
+                onHand.free(), onHand.sales(), onHand.unpaidOrders(), paid, unknown);
     }
 
     /// Lowers the deficit by the units that have come in or are no longer owed, and finds the
@@ -147,7 +148,10 @@ final class Shortages {
             stock.setDeficit(stock.deficit().plus(moreMissing));
             movements.add(
                     new StockMovement(
-                            stock.productId(), StockMovement.Kind.SHORT, moreMissing, reference(stock)));
+                            stock.productId(),
+                            StockMovement.Kind.SHORT,
+                            moreMissing,
+                            reference(stock)));
         }
     }
 

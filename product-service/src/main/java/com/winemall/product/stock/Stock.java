@@ -12,7 +12,7 @@ import java.util.Deque;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// One product's units and its queue. The transaction that loaded it holds its lock.
+/// One product's units and its backorder queue. The transaction that loaded it holds its lock.
 public final class Stock {
 
     private final ProductId productId;
@@ -38,10 +38,11 @@ public final class Stock {
     private boolean isShort;
     private boolean reviewed;
 
-    /// @param waiting all orders in the queue, of which perhaps only the first few are loaded
-    /// @param openUnits units that were free when the queue began and are still for sale
+    /// @param waiting all orders in the backorder queue, of which perhaps only the first few are
+    ///   loaded
+    /// @param openUnits units that were free when the backorder queue began and are still for sale
     /// @param forSale whether new orders are taken
-    /// @param lastSequence of the order that joined the queue last
+    /// @param lastSequence of the order that joined the backorder queue last
     /// @param version of the product's last event; 0 if there was none
     /// @param reorder absent if the product is never reordered
     public Stock(
@@ -112,13 +113,13 @@ public final class Stock {
         return deficit.units();
     }
 
-    /// Adds the first orders of the queue.
+    /// Adds the first backorders.
     public void loadBackorders(Collection<Hold> head) {
         backorders.addAll(head);
     }
 
-    /// Units that a new order can have. Units that were free when the queue began stay for sale.
-    /// Units that arrive later are kept for the first order in the queue until it has enough.
+    /// Units that a new order can have. Units that were free when the backorder queue began stay
+    /// for sale. Units that arrive later are kept for the first backorder until it has enough.
     public int available() {
         return forSale ? unclaimed() : 0;
     }
@@ -158,9 +159,9 @@ public final class Stock {
         return isReplenished() || isDepleted() ? versionBefore + 1 : versionBefore;
     }
 
-    /// Returns what to order from the factory. More is ordered if a reservation was refused, if the
-    /// last unit was sold while orders are queued, or if the units have changed and are at or below
-    /// the reorder point.
+    /// Returns what to order from the supplier. More is ordered if a reservation was refused, if
+    /// the last unit was sold while there are backorders, or if the units have changed and are at
+    /// or below the reorder point.
     Optional<ReorderNeed> shortfall() {
         if (reorder == null || !forSale) {
             return Optional.empty();
@@ -203,7 +204,7 @@ public final class Stock {
         openUnits = Math.max(0, openUnits - quantity);
     }
 
-    /// Holds units for the first order of the queue: those kept for it, then those still for sale.
+    /// Holds units for the first backorder: those kept for it, then those still for sale.
     void holdForBackorder(int quantity) {
         take(quantity);
         openUnits = Math.min(openUnits, free());
@@ -267,7 +268,7 @@ public final class Stock {
         unitsChanged();
     }
 
-    /// @return the order's sequence in the queue
+    /// @return the order's sequence in the backorder queue
     long addBackorder() {
         if (waiting == 0) {
             openUnits = free();
@@ -283,7 +284,7 @@ public final class Stock {
         changed = true;
     }
 
-    /// The first order of the queue, if it is loaded.
+    /// The first backorder, if it is loaded.
     @Nullable Hold head() {
         return backorders.peek();
     }

@@ -46,7 +46,7 @@ import java.util.stream.Stream;
 /// finds no hold leaves a tombstone, which refuses the late command.
 ///
 /// Returned units go to the sale that they came from while it is open. Otherwise they go to the
-/// product's queue and to planned sales that lack units, and the rest goes back on the shelf.
+/// product's backorders and to planned sales that lack units, and the rest goes back on the shelf.
 public final class StockBatch {
 
     private final Instant now;
@@ -83,7 +83,8 @@ public final class StockBatch {
         this.saleStock =
                 new SaleStock(this.stocks, this.allotments, this.earmarks, shortages, backorders);
         this.reservations = new Reservations(now, this.stocks, this.allotments, this.holds);
-        this.returns = new Returns(this.stocks, this.allotments, this.holds, this.backorders, movements);
+        this.returns =
+                new Returns(this.stocks, this.allotments, this.holds, this.backorders, movements);
         stocks.forEach(stock -> this.stocks.put(stock.productId(), stock));
         expired.forEach(hold -> returns.giveBack(hold, hold.quantity()));
         this.stocks.values().forEach(backorders::serve);
@@ -125,10 +126,10 @@ public final class StockBatch {
         return outcome;
     }
 
-    /// Extends an order's hold. A customer's own request is refused if other orders are queued for
-    /// one of its products. A repeated command finds the hold already extended, and gets the same
+    /// Extends an order's hold. A customer's own request is refused if there are backorders for one
+    /// of its products. A repeated command finds the hold already extended, and gets the same
     /// answer. A hold that already lasts longer than requested is not shortened, but its request is
-    /// refused too if there is a queue.
+    /// refused too if there are backorders.
     public ExtensionReply handle(ExtendHold command) {
         var lines = holds.notReleased(command.orderId());
         if (lines.isEmpty() || !lines.stream().allMatch(hold -> canExtend(hold, command))) {
@@ -155,13 +156,14 @@ public final class StockBatch {
         return stocks.containsKey(productId);
     }
 
-    /// Adds received units and serves the queue first.
+    /// Adds received units and fills the backorders first.
     ///
     /// @param reference of the receipt, which the caller knows to be new
     public void receive(ProductId productId, int quantity, String reference) {
         var stock = stock(productId);
         stock.receive(quantity);
-        movements.add(new StockMovement(productId, StockMovement.Kind.RECEIVED, quantity, reference));
+        movements.add(
+                new StockMovement(productId, StockMovement.Kind.RECEIVED, quantity, reference));
         backorders.serve(stock);
     }
 
@@ -175,7 +177,8 @@ public final class StockBatch {
         }
         var stock = stock(productId);
         stock.receive(quantity);
-        movements.add(new StockMovement(productId, StockMovement.Kind.RECEIVED, quantity, reference));
+        movements.add(
+                new StockMovement(productId, StockMovement.Kind.RECEIVED, quantity, reference));
         shortages.settle(stock);
         saleStock.keep(saleId, stock, Math.min(quantity, stock.free()));
         return true;
@@ -191,7 +194,8 @@ public final class StockBatch {
             return false;
         }
         movements.add(
-                new StockMovement(productId, StockMovement.Kind.CORRECTED, quantity, reference, reason));
+                new StockMovement(
+                        productId, StockMovement.Kind.CORRECTED, quantity, reference, reason));
         backorders.serve(stock);
         return true;
     }
@@ -217,7 +221,8 @@ public final class StockBatch {
         if (undone > 0) {
             var reason = "The till had sold more than the books said";
             movements.add(
-                    new StockMovement(productId, kind, -undone, StockMovement.FOUND + reference, reason));
+                    new StockMovement(
+                            productId, kind, -undone, StockMovement.FOUND + reference, reason));
         }
         backorders.serve(stock);
     }
@@ -232,7 +237,8 @@ public final class StockBatch {
         return taking;
     }
 
-    /// Takes a product off sale, or brings it back. Orders that have units or are queued go on.
+    /// Takes a product off sale, or brings it back. Orders that have units or are backordered go
+    /// on.
     public void setForSale(ProductId productId, boolean forSale) {
         stock(productId).setForSale(forSale);
     }
@@ -321,7 +327,7 @@ public final class StockBatch {
         return movements;
     }
 
-    /// Messages to the sagas of queued orders, and of those that lost their units. They need the
+    /// Messages to the sagas of backorders, and of those that lost their units. They need the
     /// outbox because they answer no command, so a redelivered poll would not produce them again.
     public List<StockReply> announcements() {
         var taken =
@@ -342,7 +348,7 @@ public final class StockBatch {
         return stocks.values().stream().filter(Stock::isSoldOut).map(Stock::productId).toList();
     }
 
-    /// Products to order from the factory.
+    /// Products to order from the supplier.
     public List<ReorderNeed> shortfalls() {
         return stocks.values().stream().flatMap(stock -> stock.shortfall().stream()).toList();
     }

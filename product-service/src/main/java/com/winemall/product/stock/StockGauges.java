@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.function.Supplier;
 import org.springframework.stereotype.Component;
 
-/// Metrics of holds and queues.
+/// Metrics of holds and backorders.
 @Component
 class StockGauges {
 
@@ -39,10 +39,10 @@ class StockGauges {
                 .description("holds that have expired and were not ended")
                 .register(meters);
         Gauge.builder("winemall.stock.queue.waiting", () -> latest.get().waiting())
-                .description("orders queued for stock")
+                .description("backorders")
                 .register(meters);
         Gauge.builder("winemall.stock.queue.oldest.age", this::longestWait)
-                .description("time since the first of them joined the queue")
+                .description("time since the first of them joined the backorder queue")
                 .baseUnit("seconds")
                 .register(meters);
     }

@@ -6,8 +6,8 @@ import java.time.Duration;
 import java.util.HashSet;
 import org.springframework.stereotype.Component;
 
-/// Ends expired holds, ends expired waits, and serves queues, also for products that no order asks
-/// for. The available units do not depend on it, because an expired hold does not count.
+/// Ends expired holds, ends expired waits, and fills backorders, also for products that no order
+/// asks for. The available units do not depend on it, because an expired hold does not count.
 @Component
 class StockSweeper implements PollingJob {
 
@@ -43,8 +43,8 @@ class StockSweeper implements PollingJob {
         if (!products.isEmpty()) {
             changes.store(stocks.load(new HashSet<>(products), now));
         }
-        // Returning 0 makes the next batch wait for the interval. Otherwise a product whose queue
-        // needs more units than there are would be found again at once.
+        // Returning 0 makes the next batch wait for the interval. Otherwise a product whose
+        // backorder queue needs more units than there are would be found again at once.
         return 0;
     }
 }

@@ -38,10 +38,10 @@ public interface Stocks {
     boolean isInLedger(ProductId productId, StockMovement.Kind kind, String reference);
 
     /// Products with expired holds, with expired waits, with a short order that was sent, or with
-    /// enough free units for the first order of their queue.
+    /// enough free units for the first backorder.
     List<ProductId> toSweep(Instant now, int max);
 
-    /// Stores and returns the positions of queued orders that have moved up.
+    /// Stores and returns the positions of backorders that have moved up.
     List<Hold> updatePositions(int max);
 
     /// @param soon holds that expire until then count as expiring
@@ -50,7 +50,7 @@ public interface Stocks {
     /// @param held holds that have units
     /// @param expiring of these, those that expire soon
     /// @param overdue of these, those that have expired and were not ended
-    /// @param waiting queued orders
+    /// @param waiting backorders
     /// @param waitingSince when the first of them joined
     record Holds(
             long held, long expiring, long overdue, long waiting, @Nullable Instant waitingSince) {}

@@ -1,5 +1,5 @@
-/// Stock, holds and queues: no unit is sold twice, unpaid orders release their units, and queues
-/// are served in order.
+/// Stock, holds and backorders: no unit is sold twice, unpaid orders release their units, and
+/// backorders are filled in order.
 @ApplicationModule(allowedDependencies = {})
 @NullMarked
 package com.winemall.product.stock;

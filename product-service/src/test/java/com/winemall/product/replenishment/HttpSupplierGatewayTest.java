@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpServer;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.ReplenishmentId;
+import com.winemall.product.replenishment.HttpSupplierGateway.SupplierSettings;
 import com.winemall.product.replenishment.SupplierGateway.Accepted;
 import com.winemall.product.replenishment.SupplierGateway.Answer;
 import com.winemall.product.replenishment.SupplierGateway.Failed;
 import com.winemall.product.replenishment.SupplierGateway.NotCalled;
 import com.winemall.product.replenishment.SupplierGateway.Refused;
-import com.winemall.product.replenishment.HttpSupplierGateway.SupplierSettings;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerConfig;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerRegistry;
 import java.io.IOException;
@@ -110,7 +110,7 @@ class HttpSupplierGatewayTest {
     }
 
     @Test
-    void a_factory_that_keeps_failing_is_not_called_for_a_while() {
+    void a_supplier_that_keeps_failing_is_not_called_for_a_while() {
         var supplier = supplier();
         status = 500;
         for (int i = 0; i < 4; i++) {

@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/// Sale events, ordinary orders and queued orders compete for a few bottles. Commands are repeated,
+/// Sale events, ordinary orders and backorders compete for a few bottles. Commands are repeated,
 /// late, or arrive after their compensation. [StockBatch] has to give the same answers as the
 /// simple model [NaiveStock]. `-Dwinemall.simulation.seeds=100000` tries more seeds,
 /// `-Dwinemall.simulation.first=…` others.

@@ -59,7 +59,7 @@ class AllotmentTest {
     // Shrinking.
 
     @Test
-    void broken_units_leave_the_stock_without_reaching_the_queue() {
+    void broken_units_leave_the_stock_without_reaching_the_backorders() {
         stocks.put(ALMAVIVA, 6);
         allot(EVENT, ALMAVIVA, 6);
         handle(reserveOrBackorder(order(1), null, TOMORROW, units(ALMAVIVA, 1)));
@@ -240,7 +240,7 @@ class AllotmentTest {
     }
 
     @Test
-    void an_event_does_not_get_units_kept_for_the_queue() {
+    void an_event_does_not_get_units_kept_for_the_backorders() {
         stocks.put(ALMAVIVA, 3);
         handle(reserveOrBackorder(order(1), null, TOMORROW, units(ALMAVIVA, 6)));
         receive(ALMAVIVA, 2);
@@ -329,7 +329,7 @@ class AllotmentTest {
     }
 
     @Test
-    void an_order_of_an_event_is_not_queued() {
+    void an_order_of_an_event_is_not_backordered() {
         stocks.put(ALMAVIVA, 100);
         allot(EVENT, ALMAVIVA, 2);
 
@@ -468,7 +468,7 @@ class AllotmentTest {
     // Returning the allotment.
 
     @Test
-    void the_rest_of_a_closed_event_goes_to_the_queue_first_and_then_on_sale() {
+    void the_rest_of_a_closed_event_goes_to_the_backorders_first_and_then_on_sale() {
         stocks.put(ALMAVIVA, 6);
         allot(EVENT, ALMAVIVA, 6);
         handle(reserve(order(1), EVENT, units(ALMAVIVA, 1)));

@@ -94,7 +94,7 @@ class CounterSaleTest {
     }
 
     @Test
-    void an_order_that_lost_a_bottle_cannot_be_paid_and_its_other_bottles_go_to_the_queue() {
+    void an_order_that_lost_a_bottle_cannot_be_paid_and_its_other_bottles_go_to_the_backorders() {
         stockOf(3);
         var reserve = Asked.reserve(order(1), null, units(3));
         handle(reserve);
@@ -143,7 +143,7 @@ class CounterSaleTest {
     }
 
     @Test
-    void a_short_order_gets_new_bottles_before_the_queue_and_before_a_sale() {
+    void a_short_order_gets_new_bottles_before_the_backorders_and_before_a_sale() {
         oneOfTwoIsShort();
         handle(Asked.reserveOrBackorder(order(3), null, Instant.MAX, units(1)));
 

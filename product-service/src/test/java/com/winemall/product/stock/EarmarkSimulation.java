@@ -22,8 +22,9 @@ import java.util.UUID;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/// Events are planned, changed, opened, enlarged, reduced and ended while customers order and queue
-/// for the same few bottles. The events' commands are repeated and overtake each other.
+/// Events are planned, changed, opened, enlarged, reduced and ended while customers place orders
+/// and backorders for the same few bottles. The events' commands are repeated and overtake each
+/// other.
 class EarmarkSimulation {
 
     private static final long SEEDS = Long.getLong("winemall.simulation.seeds", 500);

@@ -54,7 +54,7 @@ final class NaiveStock {
 
     private final Map<ProductId, Integer> onHand = new HashMap<>();
 
-    /// Units that were free when the queue began and are still for sale.
+    /// Units that were free when the backorder queue began and are still for sale.
     private final Map<ProductId, Integer> openUnits = new HashMap<>();
 
     private final Map<ProductId, Boolean> takingOrders = new HashMap<>();
@@ -298,7 +298,7 @@ final class NaiveStock {
         } else {
             owner.refuse(CancelReason.STOCK_OUT, available);
         }
-        // At the end of the map, which is the end of the queue.
+        // At the end of the map, which is the end of the backorder queue.
         owners.put(command.orderId(), owner);
         return owner.answer(command);
     }
@@ -408,7 +408,7 @@ final class NaiveStock {
         private Instant heldUntil = Instant.MIN;
         private boolean isBackorder;
 
-        /// An order that joins the queue is served in the next poll at the earliest.
+        /// A new backorder is served in the next poll at the earliest.
         private boolean joinedBefore;
 
         private int position;

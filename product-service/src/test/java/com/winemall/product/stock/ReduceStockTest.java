@@ -126,7 +126,8 @@ class ReduceStockTest {
         assertThat(stocks.stock(ALMAVIVA).onHand()).isEqualTo(4);
     }
 
-    /// Otherwise anybody could buy them from the shelf while others wait in the queue of the event.
+    /// Otherwise anybody could buy them from the shelf while others wait on the waitlist of the
+    /// event.
     @Test
     void units_of_a_sale_event_go_back_to_its_allotment() {
         var event = new SaleId(new UUID(7, 7));
@@ -144,7 +145,7 @@ class ReduceStockTest {
     }
 
     @Test
-    void units_that_an_order_gives_up_go_to_the_queue_at_once() {
+    void units_that_an_order_gives_up_go_to_the_backorders_at_once() {
         var until = NOON.plus(Duration.ofDays(1));
         var first = new OrderId(new UUID(1, 2));
         var second = new OrderId(new UUID(1, 3));

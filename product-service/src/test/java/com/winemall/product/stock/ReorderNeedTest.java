@@ -27,7 +27,8 @@ class ReorderNeedTest {
     void stock_at_or_below_the_reorder_point_is_a_shortfall() {
         assertThat(batchAfterReserving(2, stockOf(5, new ReorderPolicy(3, 12))).shortfalls())
                 .containsExactly(TWELVE_MORE);
-        assertThat(batchAfterReserving(1, stockOf(5, new ReorderPolicy(3, 12))).shortfalls()).isEmpty();
+        assertThat(batchAfterReserving(1, stockOf(5, new ReorderPolicy(3, 12))).shortfalls())
+                .isEmpty();
     }
 
     @Test
@@ -46,7 +47,7 @@ class ReorderNeedTest {
     }
 
     @Test
-    void a_queued_reservation_is_no_shortfall_while_bottles_are_free() {
+    void a_backorder_is_no_shortfall_while_bottles_are_free() {
         for (int free : List.of(1, 6, 10)) {
             var batch = batchOf(stockOf(free, new ReorderPolicy(10, 500)));
 
@@ -59,7 +60,7 @@ class ReorderNeedTest {
     }
 
     @Test
-    void selling_the_last_unit_while_orders_are_queued_is_a_shortfall() {
+    void selling_the_last_unit_while_there_are_backorders_is_a_shortfall() {
         var batch =
                 batchOf(
                         new Stock(
@@ -81,7 +82,7 @@ class ReorderNeedTest {
     }
 
     @Test
-    void changing_a_product_with_free_bottles_and_a_queue_is_no_shortfall() {
+    void changing_a_product_with_free_bottles_and_backorders_is_no_shortfall() {
         var backordered =
                 new Stock(
                         ALMAVIVA,
@@ -101,7 +102,8 @@ class ReorderNeedTest {
 
     @Test
     void selling_the_last_one_alone_is_no_shortfall_without_a_reorder_point() {
-        assertThat(batchAfterReserving(5, stockOf(5, new ReorderPolicy(-1, 12))).shortfalls()).isEmpty();
+        assertThat(batchAfterReserving(5, stockOf(5, new ReorderPolicy(-1, 12))).shortfalls())
+                .isEmpty();
     }
 
     @Test
@@ -123,7 +125,7 @@ class ReorderNeedTest {
     }
 
     @Test
-    void a_queue_without_a_replenishment_is_a_shortfall() {
+    void backorders_without_a_replenishment_are_a_shortfall() {
         var backordered =
                 new Stock(
                         ALMAVIVA,

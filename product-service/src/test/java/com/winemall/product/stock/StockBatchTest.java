@@ -88,7 +88,7 @@ class StockBatchTest {
     }
 
     @Test
-    void an_agreed_price_replaces_the_list_price_and_does_not_overtake_the_queue() {
+    void an_agreed_price_replaces_the_list_price_and_does_not_overtake_backorders() {
         stocks.put(ALMAVIVA, 1);
         var agreed = new OrderLine(ALMAVIVA, 1, 9_000L);
 
@@ -214,7 +214,8 @@ class StockBatchTest {
         assertThat(stocks.stock(ALMAVIVA).held()).isZero();
         assertThat(stocks.movements())
                 .containsExactly(
-                        new StockMovement(ALMAVIVA, StockMovement.Kind.SOLD, -4, order(1).toString()));
+                        new StockMovement(
+                                ALMAVIVA, StockMovement.Kind.SOLD, -4, order(1).toString()));
     }
 
     @Test
@@ -282,11 +283,12 @@ class StockBatchTest {
         assertThat(stocks.events()).containsExactly(depleted(1, NOON));
         assertThat(stocks.movements())
                 .containsExactly(
-                        new StockMovement(ALMAVIVA, StockMovement.Kind.CORRECTED, -2, "count -2", "broken"));
+                        new StockMovement(
+                                ALMAVIVA, StockMovement.Kind.CORRECTED, -2, "count -2", "broken"));
     }
 
     @Test
-    void units_that_were_found_go_to_the_queue_first() {
+    void units_that_were_found_go_to_the_backorders_first() {
         stocks.put(ALMAVIVA, 0);
         waitFor(order(1), units(ALMAVIVA, 2));
 
@@ -324,7 +326,7 @@ class StockBatchTest {
     }
 
     @Test
-    void a_wish_at_an_agreed_price_gets_free_units_of_a_wine_off_sale() {
+    void a_request_at_an_agreed_price_gets_free_units_of_a_wine_off_sale() {
         stocks.put(ALMAVIVA, 3);
         setForSale(ALMAVIVA, false);
         var request = new OrderLine(ALMAVIVA, 2, 9_000L);
@@ -338,7 +340,7 @@ class StockBatchTest {
     }
 
     @Test
-    void the_queue_of_a_wine_off_sale_is_served() {
+    void the_backorder_queue_of_a_wine_off_sale_is_served() {
         stocks.put(ALMAVIVA, 0);
         waitFor(order(1), units(ALMAVIVA, 1));
         setForSale(ALMAVIVA, false);
@@ -375,7 +377,7 @@ class StockBatchTest {
     }
 
     @Test
-    void a_hold_is_extended_while_no_order_is_queued() {
+    void a_hold_is_extended_while_no_order_is_backordered() {
         stocks.put(ALMAVIVA, 5);
         reserve(order(1), units(ALMAVIVA, 4));
         var until = NOON.plus(HOLD.multipliedBy(2));
@@ -388,7 +390,7 @@ class StockBatchTest {
     }
 
     @Test
-    void a_hold_is_not_extended_when_orders_are_queued_or_it_has_ended() {
+    void a_hold_is_not_extended_when_there_are_backorders_or_it_has_ended() {
         stocks.put(ALMAVIVA, 5);
         reserve(order(1), units(ALMAVIVA, 4));
         var until = NOON.plus(HOLD.multipliedBy(2));
@@ -402,7 +404,7 @@ class StockBatchTest {
     }
 
     @Test
-    void time_that_the_shop_has_granted_does_not_depend_on_the_queue() {
+    void time_that_the_shop_has_granted_does_not_depend_on_backorders() {
         stocks.put(ALMAVIVA, 5);
         reserve(order(1), units(ALMAVIVA, 4));
         waitFor(order(2), units(ALMAVIVA, 4));
@@ -420,7 +422,7 @@ class StockBatchTest {
     }
 
     @Test
-    void a_hold_that_lasts_long_enough_gives_no_more_time_when_orders_are_queued() {
+    void a_hold_that_lasts_long_enough_gives_no_more_time_when_there_are_backorders() {
         stocks.put(ALMAVIVA, 5);
         reserve(order(1), units(ALMAVIVA, 4));
         var until = NOON.plus(HOLD).minusSeconds(2);
@@ -431,10 +433,10 @@ class StockBatchTest {
         assertThat(extend(order(1), until.plusSeconds(1))).isInstanceOf(HoldNotExtended.class);
     }
 
-    // The queue.
+    // The backorder queue.
 
     @Test
-    void reservations_are_queued_in_the_order_of_arrival() {
+    void backorders_wait_in_the_order_of_arrival() {
         stocks.put(ALMAVIVA, 0);
 
         assertThat(waitFor(order(1), units(ALMAVIVA, 2))).isEqualTo(awaited(order(1), 1));
@@ -459,7 +461,7 @@ class StockBatchTest {
     }
 
     @Test
-    void units_that_come_later_are_kept_for_the_queue_and_the_others_stay_for_sale() {
+    void units_that_come_later_are_kept_for_the_backorders_and_the_others_stay_for_sale() {
         stocks.put(ALMAVIVA, 3);
         waitFor(order(1), units(ALMAVIVA, 6));
 
@@ -477,7 +479,7 @@ class StockBatchTest {
     }
 
     @Test
-    void returned_units_are_kept_for_the_first_in_the_queue_until_there_are_enough() {
+    void returned_units_are_kept_for_the_first_backorder_until_there_are_enough() {
         stocks.put(ALMAVIVA, 0);
         waitFor(order(1), units(ALMAVIVA, 3));
         waitFor(order(2), units(ALMAVIVA, 1));
@@ -490,7 +492,7 @@ class StockBatchTest {
     }
 
     @Test
-    void the_queue_is_served_in_order_and_the_rest_is_for_sale() {
+    void the_backorders_are_filled_in_order_and_the_rest_is_for_sale() {
         stocks.put(ALMAVIVA, 0);
         waitFor(order(1), units(ALMAVIVA, 3));
         waitFor(order(2), units(ALMAVIVA, 1));
@@ -516,7 +518,7 @@ class StockBatchTest {
     }
 
     @Test
-    void released_units_go_to_the_queue_before_new_orders_of_the_same_poll() {
+    void released_units_go_to_the_backorders_before_new_orders_of_the_same_poll() {
         stocks.put(ALMAVIVA, 1);
         reserve(order(1), units(ALMAVIVA, 1));
         waitFor(order(2), units(ALMAVIVA, 1));
@@ -544,7 +546,7 @@ class StockBatchTest {
     }
 
     @Test
-    void units_of_an_expired_hold_go_to_the_queue() {
+    void units_of_an_expired_hold_go_to_the_backorders() {
         stocks.put(ALMAVIVA, 1);
         reserve(order(1), units(ALMAVIVA, 1));
         waitFor(order(2), units(ALMAVIVA, 1));
@@ -558,7 +560,7 @@ class StockBatchTest {
     }
 
     @Test
-    void an_order_that_leaves_the_queue_does_not_block_the_others() {
+    void an_order_that_leaves_the_backorder_queue_does_not_block_the_others() {
         stocks.put(ALMAVIVA, 0);
         waitFor(order(1), units(ALMAVIVA, 3));
         waitFor(order(2), units(ALMAVIVA, 1));
@@ -699,7 +701,7 @@ class StockBatchTest {
     }
 
     @Test
-    void only_units_that_the_queue_leaves_are_announced() {
+    void only_units_that_the_backorder_queue_leaves_are_announced() {
         stocks.put(ALMAVIVA, 0);
         waitFor(order(1), units(ALMAVIVA, 2));
         waitFor(order(2), units(ALMAVIVA, 2));
@@ -712,7 +714,7 @@ class StockBatchTest {
     }
 
     @Test
-    void units_kept_for_the_queue_are_announced_when_it_is_empty() {
+    void units_kept_for_the_backorders_are_announced_when_none_is_left() {
         stocks.put(ALMAVIVA, 0);
         waitFor(order(1), units(ALMAVIVA, 2));
         receive(ALMAVIVA, 1);

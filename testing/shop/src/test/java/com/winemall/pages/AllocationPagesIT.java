@@ -219,20 +219,20 @@ class AllocationPagesIT extends ShoppingTest {
     }
 
     @Test
-    void an_allocation_is_called_off_and_its_customer_reads_the_merchants_words() {
+    void an_allocation_is_cancelled_and_its_customer_reads_the_merchants_words() {
 
         var buyer = shop.newShopper();
         offer(3, customer, buyer);
         var order = buyer.orderOf(buyer.enter(allocation)).awaitStatus("NOTPAYED");
         openAsAdministrator(console);
 
-        button("Call off").click();
-        assertThat(heading("Call the allocation off?")).isVisible();
+        button("Cancel the sale").click();
+        assertThat(heading("Cancel the allocation?")).isVisible();
         page.getByLabel("Your message to the customers").fill("Corked.");
         page.locator("dialog[open] .danger").click();
 
         assertThat(page.getByText("1 order cancelled, 2 customers told.")).isVisible();
-        assertThat(button("Call off")).isHidden();
+        assertThat(button("Cancel the sale")).isHidden();
         order.awaitStatus("CANCELLED");
 
         logIn(customer.login());

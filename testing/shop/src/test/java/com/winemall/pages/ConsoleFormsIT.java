@@ -340,7 +340,8 @@ class ConsoleFormsIT extends ConsoleTest {
         assertThat(row(name).and(page.locator(":not(.over)"))).hasCount(0);
         other.click();
         delete();
-        assertThat(page.getByRole(AriaRole.ALERT)).containsText("Customers have ordered or queued");
+        assertThat(page.getByRole(AriaRole.ALERT))
+                .containsText("Customers have ordered or joined the waitlist");
         page.goBack();
         assertThat(heading("Releases").first()).isVisible();
         assertThat(page.locator("main .notice")).isHidden();

@@ -197,7 +197,7 @@ class ConsoleIT extends ConsoleTest {
         return id;
     }
 
-    /// Returns a release of one bottle, whose buyer has wished for three more after its end.
+    /// Returns a release of one bottle, whose buyer has requested three more after its end.
     private Sale closedReleaseWithRequest(Wine wine, Shopper buyer) {
         var release = merchant.openSale(wine, 1, Map.of());
         buyer.orderOf(buyer.enter(release)).pay();
@@ -265,7 +265,8 @@ class ConsoleIT extends ConsoleTest {
 
         press(page.getByRole(AriaRole.RADIO).first(), "ArrowRight");
         assertThat(page.getByText("The customer is told")).isVisible();
-        assertThat(page.getByText("Bottles that were set aside go to the queue")).isVisible();
+        assertThat(page.getByText("Bottles that were set aside go to backorders or the waitlist"))
+                .isVisible();
         assertThat(page.getByText("ReleaseStock").first()).isAttached();
         assertThat(page.getByText("ReleaseStock").first()).isHidden();
         byRole(AriaRole.TEXTBOX, "Reason").focus();
@@ -847,14 +848,14 @@ class ConsoleIT extends ConsoleTest {
     }
 
     @Test
-    void a_release_is_called_off_with_the_merchants_words() {
+    void a_release_is_cancelled_with_the_merchants_words() {
         var release = merchant.openSale(merchant.addWine(1), 1, Map.of("waitingLine", true));
         var customers = shop.newShoppers(2);
         customers.getFirst().orderOf(customers.getFirst().enter(release)).pay();
         customers.getLast().enter(release).expect(202);
         openAsAdministrator("/console/events/" + release.id());
 
-        button("Call off").click();
+        button("Cancel the sale").click();
         dialog().getByLabel("Your message to the customers").fill("Corked.");
         confirm();
 
@@ -905,7 +906,7 @@ class ConsoleIT extends ConsoleTest {
     }
 
     @Test
-    void a_wish_for_more_is_granted_in_part() {
+    void a_request_for_more_is_granted_in_part() {
         var customer = shop.newShopper();
         var release = closedReleaseWithRequest(merchant.addWine(6), customer);
         openAsAdministrator("/console/events/" + release.id());

@@ -89,7 +89,7 @@ class ConsoleOffersIT extends ConsoleTest {
         assertThat(merchant.read(release.path()).get("items").findValuesAsString("quantity"))
                 .containsExactly("6", "6", "29");
 
-        button("Call off this wine").click();
+        button("Cancel this wine").click();
         dialog().locator("[name=message]").fill("Corked.");
         confirm();
         assertThat(
@@ -176,7 +176,7 @@ class ConsoleOffersIT extends ConsoleTest {
         openAsAdministrator("/console/events/" + ballot.id());
 
         assertThat(row(numberOf(order))).containsText(titleOf(wines.get(1)));
-        assertThat(page.locator("main")).not().containsText("In the queue");
+        assertThat(page.locator("main")).not().containsText("On the waitlist");
     }
 
     @Test

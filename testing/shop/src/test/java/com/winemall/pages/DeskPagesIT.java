@@ -122,15 +122,16 @@ class DeskPagesIT extends ConsoleTest {
         assertThat(storyOf(sales.unpaid()))
                 .containsText(
                         Pattern.compile(
-                                "Got 1 unit at 14:0\\d:\\d\\d\\. Not paid by.*Wished for 2 more: none granted\\."));
+                                "Got 1 unit at 14:0\\d:\\d\\d\\. Not paid by.*Requested 2 more: none granted\\."));
         assertThat(storyOf(sales.waitlisted()))
-                .containsText("the customer was still 1st when the queue ended.");
+                .containsText("the customer was still 1st when the waitlist ended.");
         assertThat(storyOf(sales.allocation()))
                 .containsText("The customer did not take the offer in time.");
         assertThat(storyOf(sales.ignored()))
                 .containsText("There is no record of an attempt from this account.");
-        assertThat(page.getByText("1st in the queue for it.")).isVisible();
-        assertThat(page.getByText("1st in the queue. We will email the customer")).isVisible();
+        assertThat(page.getByText("1st on the waitlist for it.")).isVisible();
+        assertThat(page.getByText("Backordered, 1st in line. We will email the customer"))
+                .isVisible();
         assertThat(page.getByText("Too few bottles were left.")).isVisible();
         assertThat(page.locator("summary").getByText(numberOf(delivered)).first()).isVisible();
     }

@@ -60,7 +60,7 @@ class SeveralWinesPagesIT extends ShoppingTest {
     }
 
     @Test
-    void one_click_orders_what_is_left_and_queues_for_the_rest() {
+    void one_click_orders_what_is_left_and_joins_waitlists_for_the_rest() {
         var release = planOffer(Duration.ZERO, Map.of(), 60, 1, 1);
         awaitAllWines(release);
         shop.newShopper()

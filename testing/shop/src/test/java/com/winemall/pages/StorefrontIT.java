@@ -518,7 +518,7 @@ class StorefrontIT extends ShoppingTest {
     }
 
     @Test
-    void a_release_that_was_called_off_shows_the_merchants_words() {
+    void a_release_that_was_cancelled_shows_the_merchants_words() {
         var release = openRelease(Map.of());
         merchant.post(release.path() + "/cancellation", Map.of("message", "Corked."));
 
@@ -529,7 +529,7 @@ class StorefrontIT extends ShoppingTest {
     }
 
     @Test
-    void a_customer_wishes_for_more_bottles_and_takes_the_wish_back() {
+    void a_customer_requests_more_bottles_and_takes_the_request_back() {
         var customer = logIn();
         var release = openRelease(Map.of());
         open(release);

@@ -25,7 +25,7 @@ final class SystemFaults {
         this.test = test;
     }
 
-    /// Returns an order that is the only stuck one. In the shop, it waits in a wine's queue.
+    /// Returns an order that is the only stuck one. In the shop, it is backordered.
     Order stuckOrder(Shopper customer, Wine soldOut) {
         var order = customer.backorder(soldOut);
         test.merchant.afterTest(order::cancel);

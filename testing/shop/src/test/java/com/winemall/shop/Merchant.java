@@ -123,7 +123,7 @@ public final class Merchant {
         return sale;
     }
 
-    /// A sale in which lots are waiting can only be called off.
+    /// A sale in which lots are waiting can only be cancelled.
     private void end(Sale sale) {
         if (login.post(sale.path() + "/close", Map.of()).expect(200, 404, 409).status() == 409) {
             post(sale.path() + "/cancellation", Map.of("message", "The test is over."));

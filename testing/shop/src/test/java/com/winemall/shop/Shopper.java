@@ -58,7 +58,7 @@ public final class Shopper {
         return order(wine, bottles).pay();
     }
 
-    /// Joins the queue of a wine that has run out.
+    /// Places a backorder for a wine that has run out.
     public Order backorder(Wine wine) {
         return order(wine, 1, Map.of("whenOutOfStock", "RESERVE")).awaitStatus("RESERVED");
     }

@@ -56,7 +56,7 @@ final class CalendarActions {
 
     private static void endHoliday(Turn turn) {
         if (dropHoliday(turn.shop())) {
-            turn.tell("The merchant calls the rest of the holiday off.");
+            turn.tell("The merchant cancels the rest of the holiday.");
         }
     }
 

@@ -53,7 +53,7 @@ final class MerchantLaws {
             "The till takes the bottle with the weakest claim, and no order counts on a bottle that is gone.";
 
     private static final String OFFER =
-            "Cancelling does not get around the minimum of an offer, and calling one wine off leaves the others.";
+            "Cancelling does not get around the minimum of an offer, and cancelling one wine leaves the others.";
 
     private static final String OUTCOMES =
             "The published files of a ballot pass the verifier, whatever happens to its orders.";
@@ -371,7 +371,10 @@ final class MerchantLaws {
                         "The shop has stopped waiting for the money of %s.",
                         notes);
             } else if (order.status() == OrderStatus.TIMEOUT
-                    && List.of(OrderOrigin.STAFF, OrderOrigin.ALLOCATION_REQUEST, OrderOrigin.BALLOT)
+                    && List.of(
+                                    OrderOrigin.STAFF,
+                                    OrderOrigin.ALLOCATION_REQUEST,
+                                    OrderOrigin.BALLOT)
                             .contains(order.origin())) {
                 requireTime(
                         notes.timeToAct(OrderStatus.NOTPAYED),
@@ -712,7 +715,7 @@ final class MerchantLaws {
         }
     }
 
-    // 11. Cancelling does not get around the minimum of an offer, and calling one wine off leaves
+    // 11. Cancelling does not get around the minimum of an offer, and cancelling one wine leaves
     // the others.
 
     /// Is called when a customer has cancelled bottles.

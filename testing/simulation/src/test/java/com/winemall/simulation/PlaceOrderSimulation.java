@@ -21,8 +21,8 @@ class PlaceOrderSimulation {
     private static final Set<String> ENDINGS =
             Set.of(
                     "PREPARING",
-                    "PREPARING from the queue",
-                    "PREPARING from the queue at the full price",
+                    "PREPARING  after a backorder",
+                    "PREPARING after a backorder at the full price",
                     "PREPARING of an event",
                     "PREPARING for nothing",
                     "PREPARING with cash",

@@ -25,9 +25,9 @@ final class SaleActions {
                     new Action("plan a release", 2, turn -> plan(turn, SaleKind.RELEASE)),
                     new Action("plan an allocation", 2, turn -> plan(turn, SaleKind.ALLOCATION)),
                     new Action("plan a ballot", 2, turn -> plan(turn, SaleKind.BALLOT)),
-                    new Action("call a sale off", 1, SaleActions::cancelSale),
+                    new Action("cancel a sale", 1, SaleActions::cancelSale),
                     new Action(
-                            "call one wine off",
+                            "cancel one wine",
                             2,
                             order -> order.saleId() != null && !order.status().isEnded(),
                             SaleActions::cancelWine),
@@ -38,7 +38,7 @@ final class SaleActions {
                             SaleActions::payWin),
                     inSale("enter the release", 4, SaleKind.RELEASE, SaleActions::enter),
                     inSale("take a share", 4, SaleKind.ALLOCATION, SaleActions::takeShare),
-                    inSale("wish for more", 1, SaleKind.ALLOCATION, SaleActions::request),
+                    inSale("request more", 1, SaleKind.ALLOCATION, SaleActions::request),
                     inSale("enter the ballot", 12, SaleKind.BALLOT, SaleActions::enterBallot),
                     inSale("leave the ballot", 1, SaleKind.BALLOT, SaleActions::leaveBallot));
 
@@ -88,7 +88,9 @@ final class SaleActions {
             list.put(Customer.KIM.id(), Collections.nCopies(wines.size(), 3));
             list.put(Customer.LEE.id(), Collections.nCopies(wines.size(), 3));
             list.put(Customer.PARK.id(), Collections.nCopies(wines.size(), 1));
-            shop.run(sale.changeOffer(it -> new NewAllocationList(list).applyTo(it, StaffActions.STAFF)));
+            shop.run(
+                    sale.changeOffer(
+                            it -> new NewAllocationList(list).applyTo(it, StaffActions.STAFF)));
         }
         turn.tell(
                 "The merchant opens the %s for a week, with %d each of %s and a minimum of %d.",
@@ -105,7 +107,7 @@ final class SaleActions {
         var sale = turn.shop().sales.get(turn.oneOf(List.of(SaleKind.values())));
         if (sale != null && turn.chance(40)) {
             turn.shop().run(sale.changeOffer(it -> it.rules().cancel("Corked.")));
-            turn.tell("The merchant calls the %s off.", nameOf(sale));
+            turn.tell("The merchant cancels the %s.", nameOf(sale));
         }
     }
 
@@ -118,7 +120,7 @@ final class SaleActions {
         var item = turn.oneOf(sale.items());
         var wine = Wine.of(item.wine());
         var live = sale.orders().stream().filter(it -> !it.status().isEnded()).toList();
-        turn.tell("The merchant calls the %s of the %s off.", wine, nameOf(sale));
+        turn.tell("The merchant cancels the %s of the %s.", wine, nameOf(sale));
         shop.run(sale.changeOffer(it -> it.rules().cancel(item.id(), "Corked.")));
         shop.runTimersOf(sale);
         shop.runTimersOf(sale);
@@ -183,7 +185,7 @@ final class SaleActions {
                                 it -> {
                                     if (it.request(item.id(), more.lines().getFirst().quantity())
                                             .isEmpty()) {
-                                        turn.tell("%s wishes for another %s.", customer, more);
+                                        turn.tell("%s requests another %s.", customer, more);
                                     }
                                 }));
     }

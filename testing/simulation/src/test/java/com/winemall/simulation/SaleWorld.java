@@ -18,19 +18,19 @@ import com.winemall.order.orders.core.OrderStatus;
 import com.winemall.order.orders.core.billing.LineItem;
 import com.winemall.order.orders.core.placement.Checkout;
 import com.winemall.order.orders.core.placement.OrderOrigin;
+import com.winemall.order.sales.core.AllocationLogEntry.Action;
+import com.winemall.order.sales.core.AllocationOrder;
+import com.winemall.order.sales.core.AllocationOrderResult;
 import com.winemall.order.sales.core.BallotStage;
 import com.winemall.order.sales.core.BallotTerms;
 import com.winemall.order.sales.core.Beacon;
-import com.winemall.order.sales.core.AllocationOrder;
 import com.winemall.order.sales.core.Leftover;
 import com.winemall.order.sales.core.LockedOffer;
 import com.winemall.order.sales.core.LockedSale;
 import com.winemall.order.sales.core.LockedShare;
-import com.winemall.order.sales.core.AllocationLogEntry.Action;
 import com.winemall.order.sales.core.NewAllocationList;
 import com.winemall.order.sales.core.Offer;
 import com.winemall.order.sales.core.OfferRules;
-import com.winemall.order.sales.core.AllocationOrderResult;
 import com.winemall.order.sales.core.Safeguards;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.core.SaleKind;
@@ -56,9 +56,9 @@ import java.util.UUID;
 import java.util.function.Supplier;
 
 /// One simulated release, allocation or ballot of one to three wines, with one seed. Customers
-/// enter, wish, pay, cancel or sleep. The merchant changes, shrinks, closes, cancels or deletes the
-/// sale, and strangers order the same wine, during all kinds of failures. Every other ballot also
-/// has [SteeringStaff].
+/// enter, request more, pay, cancel or sleep. The merchant changes, shrinks, closes, cancels or
+/// deletes the sale, and strangers order the same wine, during all kinds of failures. Every other
+/// ballot also has [SteeringStaff].
 final class SaleWorld {
 
     private static final Instant START = Instant.parse("2026-03-01T12:00:00Z");
@@ -229,7 +229,7 @@ final class SaleWorld {
             item.orders().forEach(order -> happened.add(order.origin() + " " + item.state(order)));
             if (item.current().cancellation() != null
                     && item.orders().stream().anyMatch(it -> !it.status().isEnded())) {
-                happened.add("kept without a wine that was called off");
+                happened.add("kept without a wine that was cancelled");
             }
             if (item.current().shrinkage().taken() > 0) {
                 happened.add("sold at the counter");
@@ -512,7 +512,7 @@ final class SaleWorld {
                 order.id() + " did not get the units that it was promised");
         require(
                 !isCancelledWithOtherWines(order),
-                order.id() + " has lost a wine that was not called off");
+                order.id() + " has lost a wine that was not cancelled");
         if (order.status() == OrderStatus.NOTPAYED && random.nextInt(3) > 0) {
             network.after(
                     network.some(30_000), () -> network.act(() -> orders.pay(order.id(), Card.OK)));
@@ -595,7 +595,8 @@ final class SaleWorld {
                 "the pool has " + sale.pool.quantity(item.id()));
         for (var request : item.requests()) {
             require(
-                    item.ordered(request.customerId(), OrderOrigin.ALLOCATION_REQUEST) <= request.quantity(),
+                    item.ordered(request.customerId(), OrderOrigin.ALLOCATION_REQUEST)
+                            <= request.quantity(),
                     request + " has too much");
         }
         require(
@@ -612,7 +613,7 @@ final class SaleWorld {
                         || current.cancellation() != null
                         || item.unitsInOrders() >= quantity - current.shrinkage().lacking()
                         || !isRequestOpen,
-                "units left although they were wished for");
+                "units left although they were requested");
         statuses.put(item.id(), current.status());
     }
 
@@ -692,10 +693,12 @@ final class SaleWorld {
                             .mapToInt(SaleNotice.OfferedShare::quantity)
                             .findAny()
                             .orElse(before);
-            // The list of a wine stays as it was when the wine was called off.
+            // The list of a wine stays as it was when the wine was cancelled.
             case SaleNotice.AllocationWithdrawn it -> {
                 var cancellation = item.current().cancellation();
-                yield cancellation != null && !it.at().isBefore(cancellation.requestedAt()) ? before : 0;
+                yield cancellation != null && !it.at().isBefore(cancellation.requestedAt())
+                        ? before
+                        : 0;
             }
             default -> before;
         };

@@ -8,16 +8,16 @@ import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderStatus;
 import com.winemall.order.orders.core.billing.LineItem;
 import com.winemall.order.orders.core.placement.OrderOrigin;
-import com.winemall.order.sales.core.BallotEntry;
-import com.winemall.order.sales.core.AllocationOrder;
 import com.winemall.order.sales.core.AllocationBalances;
 import com.winemall.order.sales.core.AllocationLogEntry;
+import com.winemall.order.sales.core.AllocationOrder;
+import com.winemall.order.sales.core.AllocationRequest;
+import com.winemall.order.sales.core.BallotEntry;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.core.SaleEffects;
 import com.winemall.order.sales.core.SaleRecords;
 import com.winemall.order.sales.core.SaleStatus;
 import com.winemall.order.sales.core.Share;
-import com.winemall.order.sales.core.AllocationRequest;
 import com.winemall.order.sales.core.WonOrder;
 import com.winemall.simulation.SimulatedService.Following;
 import java.util.ArrayList;
@@ -71,7 +71,7 @@ final class SimulatedItem implements SaleRecords {
         }
     }
 
-    /// Stores the wish of a customer of a release, which keeps its first quantity.
+    /// Stores the request of a customer of a release, which keeps its first quantity.
     Following request(CustomerId customer, int quantity) {
         requests.putIfAbsent(
                 customer,
@@ -104,7 +104,7 @@ final class SimulatedItem implements SaleRecords {
         return !orders().isEmpty() || !ballot.entries.isEmpty();
     }
 
-    /// A simulated release has neither a lottery nor a queue.
+    /// A simulated release has neither a lottery nor a waitlist.
     @Override
     public boolean hasWaitingCustomers() {
         return false;
@@ -164,7 +164,9 @@ final class SimulatedItem implements SaleRecords {
                 sale.plan().quantity() - unitsInOrders(),
                 orders().stream()
                         .map(this::state)
-                        .anyMatch(it -> it == AllocationOrder.State.UNPAID || it == AllocationOrder.State.ENDING));
+                        .anyMatch(it ->
+                                it == AllocationOrder.State.UNPAID
+                                        || it == AllocationOrder.State.ENDING));
     }
 
     @Override
@@ -234,7 +236,8 @@ final class SimulatedItem implements SaleRecords {
     }
 
     AllocationOrder.State state(Order order) {
-        return AllocationOrder.State.of(order.status(), order.dueAt() != null, lineOf(order).writtenOff() > 0);
+        return AllocationOrder.State.of(
+                order.status(), order.dueAt() != null, lineOf(order).writtenOff() > 0);
     }
 
     List<Order> orders() {

@@ -223,7 +223,7 @@ final class SimulatedShop {
         do {
             run(sale.tick().and(sale.pool.write()));
         } while (sale.isBallotDue());
-        // The timer takes the wines that were called off out of the orders, as staff would.
+        // The timer takes the wines that were cancelled out of the orders, as staff would.
         for (var order : sale.orders()) {
             var own = notesOf(order.id());
             var gone = cancelledWines(own).minus(cancelledWines(own).among(Bottles.in(order)));
@@ -237,7 +237,7 @@ final class SimulatedShop {
         return sales.values().stream().filter(it -> it.has(order.saleId())).findAny();
     }
 
-    /// Returns those of the bottles that an order keeps whose wine the merchant has called off.
+    /// Returns those of the bottles that an order keeps whose wine the merchant has cancelled.
     Bottles cancelledWines(OrderNotes of) {
         return saleOf(orders.get(of.id)).stream()
                 .flatMap(it -> it.items().stream())

@@ -15,9 +15,9 @@ import com.winemall.product.stock.Allotment;
 import com.winemall.product.stock.Earmark;
 import com.winemall.product.stock.Hold;
 import com.winemall.product.stock.Hold.State;
-import com.winemall.product.stock.StockMovement;
 import com.winemall.product.stock.Stock;
 import com.winemall.product.stock.StockBatch;
+import com.winemall.product.stock.StockMovement;
 import com.winemall.simulation.SimulatedService.Following;
 import com.winemall.starter.clients.api.DepartureLookupApi.Departure;
 import java.time.Duration;
@@ -388,8 +388,8 @@ final class SimulatedStock implements SimulatedService {
 
     /// Units that have left although the books did not have them.
     int found(ProductId wine) {
-        return corrected(
-                it -> it.productId().equals(wine) && it.reference().startsWith(StockMovement.FOUND));
+        return corrected(it ->
+                it.productId().equals(wine) && it.reference().startsWith(StockMovement.FOUND));
     }
 
     int writtenOffBy(SaleId sale) {

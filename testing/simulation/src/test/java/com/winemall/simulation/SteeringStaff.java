@@ -23,7 +23,7 @@ import java.util.function.Function;
 
 /// Staff who try every call that could move a ballot's bottles to another customer. The shop may
 /// refuse a call or publish it, and the [BallotLaws] accept nothing else. The [SaleWorld] adds
-/// write-offs, sales at the counter, call-offs, and orders from the shelf.
+/// write-offs, sales at the counter, cancellations, and orders from the shelf.
 record SteeringStaff(Random random, SimulatedSale sale, SimulatedOrders orders, BallotLaws laws) {
 
     private static final String NAME = "support";

@@ -195,7 +195,9 @@ abstract class KillsUnderLoad {
                 .collect(
                         groupingBy(
                                 order ->
-                                        scenarios.get(order.getKey()) + " " + status(order.getValue()),
+                                        scenarios.get(order.getKey())
+                                                + " "
+                                                + status(order.getValue()),
                                 counting()));
     }
 

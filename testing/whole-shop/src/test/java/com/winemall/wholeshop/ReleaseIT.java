@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import tools.jackson.databind.JsonNode;
 
-/// A release from its planning to its call-off, with all services.
+/// A release from its planning to its cancellation, with all services.
 @Tag(OpenMall.ONE_PROCESS)
 class ReleaseIT {
 
@@ -29,7 +29,7 @@ class ReleaseIT {
 
     @Test
     @Tag("nightly")
-    void a_release_keeps_its_bottles_until_it_is_called_off() {
+    void a_release_keeps_its_bottles_until_it_is_cancelled() {
         var wine = new Offers(MALL.client(), MALL.admin()).wine("Kept", 0);
         var product = "/api/products/" + wine;
         var start = Instant.now().plus(Duration.ofDays(1));

@@ -159,7 +159,7 @@ class RushKillIT {
         driftIsNone(campaign);
     }
 
-    /// The other customers are queued, without gaps in the positions.
+    /// The other customers are waitlisted, without gaps in the positions.
     private static void theRestWaits(Clicks clicks, Map<String, Told> served, String me) {
         var waiting =
                 clicks.told.stream()

@@ -103,7 +103,7 @@ record YearOfOrders(String order, String customer, String release) {
                 """);
     }
 
-    /// 20,000 bottles sold, 10,000 customers queued in vain, and 90,000 refusals.
+    /// 20,000 bottles sold, 10,000 customers waitlisted in vain, and 90,000 refusals.
     private void fillRelease() throws SQLException {
         execute(
                 "orders",

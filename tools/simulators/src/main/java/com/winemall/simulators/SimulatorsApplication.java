@@ -1,9 +1,9 @@
 package com.winemall.simulators;
 
 import com.winemall.simulators.beacon.BeaconSimulator;
-import com.winemall.simulators.supplier.SupplierSimulator;
 import com.winemall.simulators.payments.PaymentsSimulator;
 import com.winemall.simulators.ses.SesSimulator;
+import com.winemall.simulators.supplier.SupplierSimulator;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -281,7 +281,8 @@ class CustomerFileTest {
     private List<String> decisions(String file, ColumnChoice choice) {
         var statement = new ConsentStatement("Checkout", LocalDate.of(2026, 1, 1), "Lee Jun", NOW);
         var mapped =
-                ColumnMapping.read(CustomerFile.LAYOUT, SpreadsheetReader.read(file.getBytes(UTF_8)), choice);
+                ColumnMapping.read(
+                        CustomerFile.LAYOUT, SpreadsheetReader.read(file.getBytes(UTF_8)), choice);
         var rows = new CustomerFile(SEOUL, NOW, statement, report).read(mapped);
         return rows.stream()
                 .map(it -> it.consentAt() != null ? "agrees" : it.refuses() ? "refuses" : "neither")

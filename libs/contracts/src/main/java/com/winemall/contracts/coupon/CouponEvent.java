@@ -23,7 +23,7 @@ public sealed interface CouponEvent extends Message {
         return customerId().toString();
     }
 
-    /// A member received a coupon, at once or after waiting in the queue.
+    /// A member received a coupon, at once or after waiting on the waitlist.
     @WireName("CouponAssigned")
     record CouponAssigned(
             CampaignId campaignId,
@@ -36,10 +36,10 @@ public sealed interface CouponEvent extends Message {
             Instant at)
             implements CouponEvent {}
 
-    /// A member is in the queue for a coupon.
+    /// A member is on the waitlist for a coupon.
     ///
     /// @param position from 1
-    /// @param campaignName only when the member has just joined, not when the queue has moved
+    /// @param campaignName only when the member has just joined, not when the waitlist has moved
     @WireName("CouponQueued")
     record CouponWaitlisted(
             CampaignId campaignId,
@@ -50,7 +50,7 @@ public sealed interface CouponEvent extends Message {
             Instant at)
             implements CouponEvent {}
 
-    /// A member has left the queue without a coupon.
+    /// A member has left the waitlist without a coupon.
     ///
     /// @param closed whether the campaign ended; otherwise the member left
     @WireName("CouponQueueLeft")

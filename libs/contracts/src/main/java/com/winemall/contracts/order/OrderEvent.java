@@ -38,8 +38,8 @@ public sealed interface OrderEvent extends Message {
     /// A customer placed an order. The saga decides whether it is accepted.
     ///
     /// @param paymentWindow time to pay after the order is accepted
-    /// @param reservationWindow time to pay if the order was queued for stock
-    /// @param waitUntil when the order leaves the queue without stock
+    /// @param reservationWindow time to pay if the order was backordered
+    /// @param waitUntil when the order leaves the backorder queue without stock
     /// @param delivery the rate, fixed when the order is placed; absent if it is not sent, or free
     /// @param zone of the shop, such as Asia/Seoul: a window of an hour or more does not end in its
     ///   night

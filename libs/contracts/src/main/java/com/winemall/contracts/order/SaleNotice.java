@@ -11,7 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// An event of a customer's place in the queue of a release, or on the list of an allocation.
+/// An event of a customer's place on the waitlist of a release, or on the list of an allocation.
 ///
 /// `wine` is the title of the wine that an event is about. It is absent if that is not known, or if
 /// the event is about several wines.
@@ -21,8 +21,8 @@ public sealed interface SaleNotice extends Message {
 
     CustomerId customerId();
 
-    /// The number with which the customer joined the queue. A customer who joins again gets a new
-    /// one. An allocation counts its notices, and gives each one the next number.
+    /// The number with which the customer joined the waitlist. A customer who joins again gets a
+    /// new one. An allocation counts its notices, and gives each one the next number.
     long ticket();
 
     String eventName();
@@ -32,7 +32,7 @@ public sealed interface SaleNotice extends Message {
         return customerId().toString();
     }
 
-    /// The merchant called off a sale in which the customer took part or waited.
+    /// The merchant cancelled a sale in which the customer took part or waited.
     ///
     /// @param ticket 0 for the whole offer; if its other wines stay, the number of the wine, from 1
     /// @param message the merchant's words
@@ -47,7 +47,7 @@ public sealed interface SaleNotice extends Message {
             @Nullable LocalizedText wine)
             implements SaleNotice {}
 
-    /// The customer joined the queue.
+    /// The customer joined the waitlist.
     ///
     /// @param position from 1
     @WireName("QueueJoined")
@@ -115,7 +115,7 @@ public sealed interface SaleNotice extends Message {
 
     /// A customer's share of one wine of an allocation.
     ///
-    /// @param quantity 0 if the customer can only wish for some
+    /// @param quantity 0 if the customer can only request some
     /// @param price of one unit in minor units
     /// @param packSize the bottles in one unit; absent for single bottles
     /// @param unitMl the millilitres in one unit, for the price per litre

@@ -34,7 +34,7 @@ public sealed interface OrderOutcome extends Message {
     /// Stock is reserved and the coupon redeemed: the customer can pay.
     ///
     /// @param couponCode the code in the order; without a discount if the coupon was no longer
-    ///   valid when the order left the queue
+    ///   valid when the order left the backorder queue
     /// @param subtotal in minor units
     /// @param discount in minor units
     /// @param total amount to pay in minor units: subtotal - discount + delivery cost
@@ -64,7 +64,7 @@ public sealed interface OrderOutcome extends Message {
         }
     }
 
-    /// The order is queued for stock. Sent again when its position changes.
+    /// The order is backordered. Sent again when its position changes.
     ///
     /// @param position from 1
     @WireName("OrderAwaitingStock")

@@ -14,10 +14,10 @@ public sealed interface ProductCommand extends Message
 
     CommandId commandId();
 
-    /// Hold an order's units for longer, unless other orders are queued for one of its products.
+    /// Hold an order's units for longer, unless there are backorders for one of its products.
     ///
     /// @param until when the hold is to expire; one that expires later stays as it is
-    /// @param despiteQueue whether the shop has granted the time, so that a queue does not matter
+    /// @param despiteQueue whether the shop has granted the time, so that backorders do not matter
     @WireName("ExtendHold")
     record ExtendHold(
             CommandId commandId,

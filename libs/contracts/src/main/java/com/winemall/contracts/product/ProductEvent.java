@@ -35,7 +35,7 @@ public sealed interface ProductEvent extends Message {
     record StockDepleted(ProductId productId, long version, String name, Instant at)
             implements ProductEvent {}
 
-    /// The product is for sale again, after its queue was served.
+    /// The product is for sale again, after its backorders were filled.
     ///
     /// @param available units that are for sale now
     @WireName("StockReplenished")
@@ -43,7 +43,7 @@ public sealed interface ProductEvent extends Message {
             ProductId productId, long version, LocalizedText title, int available, Instant at)
             implements ProductEvent {}
 
-    /// The factory did not accept the request after all attempts. The stock manager has to act.
+    /// The supplier did not accept the request after all attempts. The stock manager has to act.
     @WireName("ReplenishmentFailed")
     record ReplenishmentFailed(
             ProductId productId,

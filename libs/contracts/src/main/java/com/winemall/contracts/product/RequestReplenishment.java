@@ -6,7 +6,7 @@ import com.winemall.contracts.ReplenishmentId;
 import com.winemall.contracts.WireName;
 import java.time.Instant;
 
-/// Order more units from the factory.
+/// Order more units from the supplier.
 @WireName("RequestReplenishment")
 public record RequestReplenishment(
         ReplenishmentId replenishmentId, ProductId productId, int quantity, Instant requestedAt)

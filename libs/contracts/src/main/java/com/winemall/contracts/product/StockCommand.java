@@ -30,8 +30,8 @@ public sealed interface StockCommand extends ProductCommand {
     /// Reserve all lines of the order, or none.
     ///
     /// @param holdFor duration of the hold if the units are in stock now
-    /// @param holdForWhenServed duration of the hold if the order is queued first
-    /// @param waitUntil when the order leaves the queue without stock
+    /// @param holdForWhenServed duration of the hold once a backorder is filled
+    /// @param waitUntil when the order leaves the backorder queue without stock
     @WireName("ReserveStock")
     record ReserveStock(
             CommandId commandId,

@@ -69,8 +69,8 @@ public sealed interface AllotmentReply extends OrderReply {
 
     /// The units that the sale did not sell are back in stock.
     ///
-    /// @param unitsOfHeir all that the target release has now, counted as in `StockAllotted`, if the command
-    ///   named one
+    /// @param unitsOfHeir all that the target release has now, counted as in `StockAllotted`, if
+    ///   the command named one
     @WireName("AllotmentReturned")
     record AllotmentReturned(
             CommandId commandId, SaleId saleId, int quantity, @Nullable Integer unitsOfHeir)

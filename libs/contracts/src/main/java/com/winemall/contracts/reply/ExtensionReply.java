@@ -22,7 +22,7 @@ public sealed interface ExtensionReply extends OrderReply {
     record HoldExtended(CommandId commandId, OrderId orderId, Instant heldUntil)
             implements ExtensionReply {}
 
-    /// Other orders are queued for one of the products, or the hold has ended.
+    /// There are backorders for one of the products, or the hold has ended.
     @WireName("HoldNotExtended")
     record HoldNotExtended(CommandId commandId, OrderId orderId) implements ExtensionReply {}
 }

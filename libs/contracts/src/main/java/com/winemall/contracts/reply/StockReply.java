@@ -16,7 +16,7 @@ public sealed interface StockReply extends SagaReply {
 
     /// All lines of the order are reserved.
     ///
-    /// @param fromQueue whether the order was queued for stock
+    /// @param fromQueue whether the order was backordered
     /// @param heldUntil when the hold expires
     @WireName("StockReserved")
     record StockReserved(
@@ -45,7 +45,7 @@ public sealed interface StockReply extends SagaReply {
         }
     }
 
-    /// The order is queued for stock. Sent again when its position changes, and followed by
+    /// The order is backordered. Sent again when its position changes, and followed by
     /// `StockReserved` or `StockRejected` with the same command id.
     ///
     /// @param position from 1

@@ -3,18 +3,18 @@ package com.winemall.firstcome.admission;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.winemall.firstcome.pool.Admission;
+import com.winemall.firstcome.pool.AdmissionAttempt;
+import com.winemall.firstcome.pool.AdmissionAttempt.Wait;
 import com.winemall.firstcome.pool.AdmissionResult;
 import com.winemall.firstcome.pool.AdmissionState;
 import com.winemall.firstcome.pool.AdmissionStatus;
 import com.winemall.firstcome.pool.Arrival;
-import com.winemall.firstcome.pool.AdmissionAttempt;
-import com.winemall.firstcome.pool.AdmissionAttempt.Wait;
-import com.winemall.firstcome.pool.StreamEntry;
 import com.winemall.firstcome.pool.FirstComeLimits;
 import com.winemall.firstcome.pool.LeaveResult;
 import com.winemall.firstcome.pool.Lot;
 import com.winemall.firstcome.pool.PoolState;
 import com.winemall.firstcome.pool.PoolTerms;
+import com.winemall.firstcome.pool.StreamEntry;
 import com.winemall.firstcome.postgres.JdbcAdmissions;
 import com.winemall.firstcome.postgres.JdbcPools;
 import com.winemall.firstcome.postgres.Lots;
@@ -171,7 +171,8 @@ public class AdmissionService {
 
     /// A lot is not stored if its pool was rebuilt meanwhile. It is then taken again, with the same
     /// time of arrival.
-    private static AdmissionAttempt attemptWithLot(ScriptReply reply, Map<String, String> refusals) {
+    private static AdmissionAttempt attemptWithLot(
+            ScriptReply reply, Map<String, String> refusals) {
         var entry = (StreamEntry.OfLot) reply.entry(1);
         if (refusals.containsKey(entry.id())) {
             return new AdmissionAttempt.Again(DELAY_MAX, Wait.TURN);
@@ -227,13 +228,13 @@ public class AdmissionService {
         };
     }
 
-    /// Takes the person out of the queues, the waiting room and the lottery. A person who was
+    /// Takes the person out of the waitlists, the waiting room and the lottery. A person who was
     /// admitted in the same moment stays admitted.
     public LeaveResult leave(UUID poolId, UUID person) {
         return leave(poolId, person, null);
     }
 
-    /// @param item the only item whose queue the person leaves; null to leave everything
+    /// @param item the only item whose waitlist the person leaves; null to leave everything
     public LeaveResult leave(UUID poolId, UUID person, @Nullable Integer item) {
         long deadline = System.nanoTime() + timeout.toNanos();
         var delay = FIRST_DELAY;
@@ -254,8 +255,8 @@ public class AdmissionService {
     private LeaveResult tryToLeave(UUID poolId, UUID person, @Nullable Integer item) {
         var reply = scripts.leave(poolId, person, lotteries.lotOf(poolId, person), item);
         return switch (reply.text(0)) {
-            // The write is refused if the pool was rebuilt meanwhile. The person is then still in
-            // the queue, and has to leave again.
+            // The write is refused if the pool was rebuilt meanwhile. The person is then still on
+            // the waitlist, and has to leave again.
             case "LEFT" ->
                     isFirstStored(reply.entries(1)) ? LeaveResult.LEFT : LeaveResult.NOT_READY;
             case "NOT_ENTERED" -> LeaveResult.NOT_WAITING;
@@ -295,7 +296,7 @@ public class AdmissionService {
         };
     }
 
-    /// Returns the result of an arrival to which Redis has just given units or places in queues.
+    /// Returns the result of an arrival to which Redis has just given units or places on waitlists.
     private AdmissionResult placed(ScriptReply reply, UUID person, Map<String, String> refusals) {
         var entry = reply.entry(1);
         List<Admission> lines = new ArrayList<>();

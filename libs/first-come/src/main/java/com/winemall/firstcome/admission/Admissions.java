@@ -29,7 +29,7 @@ public class Admissions {
         this.clock = clock;
     }
 
-    /// Gives the units back to the pool, where the people in the queue get them first. Unknown
+    /// Gives the units back to the pool, where the people on the waitlist get them first. Unknown
     /// references and admissions that were released before are ignored.
     ///
     /// @param code the name under which it is counted, such as `timedOut`
@@ -46,7 +46,7 @@ public class Admissions {
         end(references, List.of(AdmissionState.ADMITTED), AdmissionState.SOLD, code);
     }
 
-    /// Gives a part of the units back to the pool, where the people in the queue get them first.
+    /// Gives a part of the units back to the pool, where the people on the waitlist get them first.
     /// The admissions keep their receipts, and the part still counts towards each person's limit.
     /// Unknown references are ignored, and a repeated call changes nothing.
     ///

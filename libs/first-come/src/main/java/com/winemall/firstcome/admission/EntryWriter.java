@@ -3,13 +3,13 @@ package com.winemall.firstcome.admission;
 import com.winemall.firstcome.pool.Admission;
 import com.winemall.firstcome.pool.AdmissionRow;
 import com.winemall.firstcome.pool.AdmissionState;
-import com.winemall.firstcome.pool.StreamEntry;
 import com.winemall.firstcome.pool.FirstComeLimits;
 import com.winemall.firstcome.pool.ItemKey;
 import com.winemall.firstcome.pool.PoolOwner;
 import com.winemall.firstcome.pool.PoolRow;
 import com.winemall.firstcome.pool.PoolState;
 import com.winemall.firstcome.pool.PoolTerms;
+import com.winemall.firstcome.pool.StreamEntry;
 import com.winemall.firstcome.pool.WaitlistPosition;
 import com.winemall.firstcome.postgres.JdbcAdmissions;
 import com.winemall.firstcome.postgres.JdbcPools;
@@ -55,7 +55,7 @@ public class EntryWriter implements CommitOwner {
 
     private static final int QUEUED_REQUESTS_MAX = 20_000;
 
-    /// The code of people who left the queue because there will be too few units for them.
+    /// The code of people who left the waitlist because there will be too few units for them.
     private static final String UNSERVED = "unserved";
 
     private static final String STALE = "STALE";

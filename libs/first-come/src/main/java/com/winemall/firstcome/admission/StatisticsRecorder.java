@@ -2,9 +2,9 @@ package com.winemall.firstcome.admission;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import com.winemall.firstcome.pool.CountPerSecond;
 import com.winemall.firstcome.pool.PoolStatistics;
 import com.winemall.firstcome.pool.PoolStatistics.Second;
-import com.winemall.firstcome.pool.CountPerSecond;
 import com.winemall.firstcome.postgres.JdbcPools;
 import com.winemall.firstcome.redis.PoolScripts;
 import com.winemall.starter.jobs.RetentionPolicy;

@@ -3,7 +3,7 @@ package com.winemall.firstcome.admission;
 import com.winemall.starter.jobs.PolledGauges;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// Reports how many people wait in the queues of all pools.
+/// Reports how many people wait on the waitlists of all pools.
 public class WaitlistGauge {
 
     WaitlistGauge(JdbcClient jdbc, PolledGauges gauges) {

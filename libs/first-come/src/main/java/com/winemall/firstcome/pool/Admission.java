@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// @param number the position among the pool's admissions, from 1; null while the person waits
 /// @param arrivedAt when the request reached the gateway, but never earlier than the previous
 ///   arrival that Redis decided
-/// @param admittedAt equal to `arrivedAt` unless the person waited in the queue
+/// @param admittedAt equal to `arrivedAt` unless the person waited on the waitlist
 public record Admission(
         UUID poolId,
         int item,
@@ -54,7 +54,7 @@ public record Admission(
         return acceptsFewer ? upTo == asked : upTo == 0 && quantity == asked;
     }
 
-    /// Whether the person waited in the queue.
+    /// Whether the person waited on the waitlist.
     public boolean fromWaitlist() {
         return admittedAt != null && !admittedAt.equals(arrivedAt);
     }

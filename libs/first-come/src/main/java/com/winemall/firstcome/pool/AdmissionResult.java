@@ -12,7 +12,7 @@ public sealed interface AdmissionResult {
     /// The person has the units.
     ///
     /// @param lines one for each item that the person got
-    /// @param positions in the queues of other items, by the item
+    /// @param positions on the waitlists of other items, by the item
     /// @param again whether the request was repeated
     record Admitted(List<Admission> lines, Map<Integer, Long> positions, boolean again)
             implements AdmissionResult, AdmissionStatus {
@@ -27,7 +27,7 @@ public sealed interface AdmissionResult {
         }
     }
 
-    /// The person is in the queue of at least one item.
+    /// The person is on the waitlist of at least one item.
     ///
     /// @param positions from 1, by the item
     record Waiting(Map<Integer, Long> positions, boolean again)

@@ -4,7 +4,7 @@ public enum AdmissionState {
     WAITING,
     ADMITTED,
     SOLD,
-    /// Left the queue without units.
+    /// Left the waitlist without units.
     LEFT,
     /// The units were given back.
     RELEASED,

@@ -2,7 +2,7 @@ package com.winemall.firstcome.pool;
 
 public enum LeaveResult {
     LEFT,
-    /// The person never was in the queue, has left it before, or is admitted.
+    /// The person never was on the waitlist, has left it before, or is admitted.
     NOT_WAITING,
     /// The pool is being rebuilt. Try again.
     NOT_READY

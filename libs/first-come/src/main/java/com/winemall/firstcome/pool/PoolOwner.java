@@ -15,14 +15,14 @@ public interface PoolOwner {
     /// @return the refused admissions, with the reason; their units are given back
     Map<Admission, String> admitted(List<Admission> admissions);
 
-    /// These people have joined the queue.
+    /// These people have joined the waitlist.
     void joined(List<WaitlistPosition> people);
 
-    /// These people have left the queue.
+    /// These people have left the waitlist.
     void left(List<Admission> admissions);
 
-    /// These people have left the queue without units: the pool closed, or they wanted more units
-    /// than can still become free.
+    /// These people have left the waitlist without units: the pool closed, or they wanted more
+    /// units than can still become free.
     void unserved(List<Admission> admissions);
 
     /// Returns whether a person whose confirmed admission the database has lost is admitted again,
@@ -38,9 +38,9 @@ public interface PoolOwner {
         unserved(admissions);
     }
 
-    /// The queue has moved. Not part of a transaction, and not repeated if it fails.
+    /// The waitlist has moved. Not part of a transaction, and not repeated if it fails.
     ///
-    /// @param head the first people in each queue, in order
+    /// @param head the first people on each waitlist, in order
     /// @param at when they had these positions; they may have been admitted since
     void moved(List<WaitlistPosition> head, Instant at);
 

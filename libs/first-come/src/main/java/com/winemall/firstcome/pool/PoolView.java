@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param held units that are admitted and neither sold nor given back
 /// @param withdrawn units that were left when the pool closed, or were given back later
-/// @param waiting people in the queue
+/// @param waiting people on the waitlist
 public record PoolView(
         UUID poolId,
         PoolState state,
@@ -18,8 +18,8 @@ public record PoolView(
         long withdrawn,
         long waiting) {
 
-    /// A pool with a queue counts as sold out, because any free units are kept for the people in
-    /// the queue.
+    /// A pool with a waitlist counts as sold out, because any free units are kept for the people on
+    /// the waitlist.
     public boolean soldOut() {
         return free <= 0 || waiting > 0;
     }

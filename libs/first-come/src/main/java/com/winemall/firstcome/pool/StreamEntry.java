@@ -22,9 +22,10 @@ public sealed interface StreamEntry {
     /// One decision about several items of one person.
     ///
     /// @param changes their ids are not in the stream, and only name their refusals
-    record Together(UUID poolId, String id, int epoch, List<Changed> changes) implements StreamEntry {}
+    record Together(UUID poolId, String id, int epoch, List<Changed> changes)
+            implements StreamEntry {}
 
-    /// @param position in the queue, if the person joined it
+    /// @param position on the waitlist, if the person joined it
     /// @param unserved whether the person left because the units will not suffice
     record Changed(
             UUID poolId,

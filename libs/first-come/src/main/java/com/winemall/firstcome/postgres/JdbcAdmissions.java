@@ -178,7 +178,7 @@ public class JdbcAdmissions {
         return units;
     }
 
-    /// Takes all people out of the queues of the settled items.
+    /// Takes all people out of the waitlists of the settled items.
     public List<Admission> endWaiting(UUID poolId, Instant now) {
         return jdbc.sql(
                         """
@@ -288,7 +288,8 @@ public class JdbcAdmissions {
         return jdbc.sql(
                         "select count(*) as tickets, count(distinct number) as numbers from place where pool_id = :id")
                 .param("id", poolId)
-                .query((row, _) -> new PoolSequences(row.getLong("tickets"), row.getLong("numbers")))
+                .query((row, _) ->
+                        new PoolSequences(row.getLong("tickets"), row.getLong("numbers")))
                 .single();
     }
 

@@ -6,12 +6,12 @@ import static com.winemall.starter.database.jdbc.SqlTimes.instant;
 import static com.winemall.starter.database.jdbc.SqlTimes.instantOrNull;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
+import com.winemall.firstcome.pool.CountPerSecond;
 import com.winemall.firstcome.pool.ItemKey;
 import com.winemall.firstcome.pool.ItemRow;
 import com.winemall.firstcome.pool.PoolRow;
 import com.winemall.firstcome.pool.PoolState;
 import com.winemall.firstcome.pool.PoolTerms;
-import com.winemall.firstcome.pool.CountPerSecond;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;

@@ -5,8 +5,8 @@ import static com.winemall.starter.database.jdbc.SqlArrays.longs;
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
-import com.winemall.firstcome.pool.StreamEntry;
 import com.winemall.firstcome.pool.Lot;
+import com.winemall.firstcome.pool.StreamEntry;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -98,7 +98,7 @@ public class Lots {
     }
 
     /// Like [#inOrder], for the lots that a rebuild needs: those that have yet to be drawn, and
-    /// those of the people in the queue.
+    /// those of the people on the waitlist.
     public List<Lot> current(UUID poolId, @Nullable Lot after) {
         return next(
                 poolId,

@@ -4,14 +4,14 @@ import com.winemall.firstcome.pool.Admission;
 import com.winemall.firstcome.pool.AdmissionRow;
 import com.winemall.firstcome.pool.AdmissionState;
 import com.winemall.firstcome.pool.Arrival;
-import com.winemall.firstcome.pool.StreamEntry;
+import com.winemall.firstcome.pool.CountPerSecond;
 import com.winemall.firstcome.pool.FirstComeLimits;
-import com.winemall.firstcome.pool.PoolSequences;
 import com.winemall.firstcome.pool.Lot;
 import com.winemall.firstcome.pool.PoolRow;
-import com.winemall.firstcome.pool.WaitlistPosition;
-import com.winemall.firstcome.pool.CountPerSecond;
+import com.winemall.firstcome.pool.PoolSequences;
+import com.winemall.firstcome.pool.StreamEntry;
 import com.winemall.firstcome.pool.UnsyncedEnd;
+import com.winemall.firstcome.pool.WaitlistPosition;
 import com.winemall.redis.Redis;
 import com.winemall.starter.IdGenerator;
 import java.io.IOException;
@@ -212,13 +212,13 @@ public class PoolScripts {
                 CHUNK);
     }
 
-    /// Admits people from the queue while there are free units.
+    /// Admits people from the waitlist while there are free units.
     public List<StreamEntry> serveWaitlist(UUID poolId) {
         return run(Script.SERVE, poolId, writer, CHUNK).entries();
     }
 
-    /// The first people in the queue; empty if nothing has changed, or if another instance has just
-    /// read them.
+    /// The first people on the waitlist; empty if nothing has changed, or if another instance has
+    /// just read them.
     public List<WaitlistPosition> waitlistHead(UUID poolId) {
         var reply = run(Script.HEAD, poolId, POSITIONS_MAX, POSITIONS_INTERVAL.toMillis());
         if (reply.isEmpty()) {

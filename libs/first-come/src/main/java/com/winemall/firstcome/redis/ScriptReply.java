@@ -1,8 +1,8 @@
 package com.winemall.firstcome.redis;
 
 import com.winemall.firstcome.pool.Admission;
-import com.winemall.firstcome.pool.StreamEntry;
 import com.winemall.firstcome.pool.Lot;
+import com.winemall.firstcome.pool.StreamEntry;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;

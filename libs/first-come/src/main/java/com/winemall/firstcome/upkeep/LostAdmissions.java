@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 /// Recovers the admissions that PostgreSQL has confirmed and then lost, from their copies in Redis.
 /// That has to happen before a rebuild deletes the copies.
 ///
-/// A person who waited gets the same place in the queue. A person who was admitted is admitted
+/// A person who waited gets the same place on the waitlist. A person who was admitted is admitted
 /// again if the [PoolOwner] allows it, and is otherwise told. The admission is stored in either
 /// case, so that the `AdmissionLog` agrees with its receipt.
 public class LostAdmissions {
@@ -88,7 +88,9 @@ public class LostAdmissions {
                         pool.item(first.item())
                                 .filter(it -> it.state() != PoolState.SETTLED)
                                 .isPresent();
-                save(first, hasWaitlist && !isInAgain ? AdmissionState.WAITING : AdmissionState.LEFT);
+                save(
+                        first,
+                        hasWaitlist && !isInAgain ? AdmissionState.WAITING : AdmissionState.LEFT);
             } else if (owner.admitsAgainAfterLoss()
                     && !isInAgain
                     && fit(lines)

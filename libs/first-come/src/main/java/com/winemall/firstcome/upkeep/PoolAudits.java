@@ -84,8 +84,8 @@ public class PoolAudits {
         });
     }
 
-    /// Compares Redis only with the rows in `pool_item`, which is fast. Does not compare the queue,
-    /// or the rows with their admissions.
+    /// Compares Redis only with the rows in `pool_item`, which is fast. Does not compare the
+    /// waitlist, or the rows with their admissions.
     public long driftFromRow(UUID poolId) {
         return whileUnchanged(
                         poolId,
@@ -173,7 +173,7 @@ public class PoolAudits {
             return new PoolAudit(
                     pool.poolId(), item.quantity(), rowDrift(item, sums), database, database);
         }
-        // When an item closes, its queue ends in Redis first.
+        // When an item closes, its waitlist ends in Redis first.
         boolean isWaitlistUnchanged = inRedis.entries() == 0 && item.state() != PoolState.CLOSED;
         long drift =
                 driftFromRow(item, sums.unsynced(), copy)

@@ -2,12 +2,12 @@ package com.winemall.firstcome.upkeep;
 
 import com.winemall.firstcome.admission.EntryWriter;
 import com.winemall.firstcome.admission.StatisticsRecorder;
-import com.winemall.firstcome.pool.StreamEntry;
 import com.winemall.firstcome.pool.ItemRow;
-import com.winemall.firstcome.pool.PoolSequences;
 import com.winemall.firstcome.pool.PoolOwner;
 import com.winemall.firstcome.pool.PoolRow;
+import com.winemall.firstcome.pool.PoolSequences;
 import com.winemall.firstcome.pool.PoolState;
+import com.winemall.firstcome.pool.StreamEntry;
 import com.winemall.firstcome.pool.UnsyncedEnd;
 import com.winemall.firstcome.postgres.JdbcAdmissions;
 import com.winemall.firstcome.postgres.JdbcPools;
@@ -128,7 +128,7 @@ public class PoolReconciler {
         } while (entries.size() >= PoolScripts.CHUNK);
     }
 
-    /// An instance serves a long queue in several steps, and may have crashed in between.
+    /// An instance serves a long waitlist in several steps, and may have crashed in between.
     private static boolean isWaitlistUnserved(RedisPool inRedis) {
         return inRedis.state().equals("OPEN")
                 && inRedis.items().values().stream()
@@ -221,7 +221,7 @@ public class PoolReconciler {
         }
     }
 
-    /// Applies ended admissions in Redis, which may admit people from the queue.
+    /// Applies ended admissions in Redis, which may admit people from the waitlist.
     private void syncEnds(PoolRow pool) {
         var ends = admissions.unsynced(pool.poolId(), PoolScripts.CHUNK);
         while (!ends.isEmpty() && syncEnds(pool, ends)) {
@@ -319,8 +319,8 @@ public class PoolReconciler {
                         .filter(isStored)
                         .toList();
         items.forEach(it -> pools.changeItemState(it.itemId(), PoolState.SETTLED));
-        // The queues are ended only now, because until all entries were stored, one of them could
-        // still admit a waiting person.
+        // The waitlists are ended only now, because until all entries were stored, one of them
+        // could still admit a waiting person.
         var waiting = admissions.endWaiting(locked.poolId(), clock.instant());
         if (!waiting.isEmpty()) {
             owner.unserved(waiting);
@@ -328,7 +328,7 @@ public class PoolReconciler {
         items.forEach(it -> owner.settled(it.itemId(), it.free()));
     }
 
-    /// Stores entries, and goes on serving the queue if a script has stopped at its limit.
+    /// Stores entries, and goes on serving the waitlist if a script has stopped at its limit.
     private void writeAndServe(UUID poolId, List<StreamEntry> entries) {
         writer.write(entries);
         int served = entries.size();

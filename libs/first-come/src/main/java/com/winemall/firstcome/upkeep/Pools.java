@@ -64,7 +64,7 @@ public class Pools {
         change(terms.poolId(), () -> rows.insert(terms));
     }
 
-    /// Stops new admissions. The queue keeps its order.
+    /// Stops new admissions. The waitlist keeps its order.
     public void pause(UUID poolId, String reason) {
         change(
                 poolId,
@@ -77,7 +77,7 @@ public class Pools {
                 () -> rows.changeState(poolId, List.of(PoolState.PAUSED), PoolState.OPEN, null));
     }
 
-    /// Adds units. People in the queue get them first.
+    /// Adds units. People on the waitlist get them first.
     public void grow(UUID itemId, long units) {
         rows.ofItem(itemId)
                 .ifPresent(pool ->

@@ -102,7 +102,8 @@ class SagaArchiveIT {
     @Test
     void a_saga_that_ends_in_the_poll_in_which_it_began_is_archived_too() {
         var order =
-                mall.orderOf(OtherServices.someone(), OtherServices.COUPON, WhenOutOfStock.BACKORDER);
+                mall.orderOf(
+                        OtherServices.someone(), OtherServices.COUPON, WhenOutOfStock.BACKORDER);
         handler.handle(
                 List.of(new EventReceived(order), new EventReceived(mall.cancelRequest(order))));
 

@@ -307,7 +307,7 @@ class OperatorIT {
     }
 
     @Test
-    void an_order_in_a_queue_is_stuck_only_if_there_is_no_reply_at_all() {
+    void a_backorder_is_stuck_only_if_there_is_no_reply_at_all() {
         var order = mall.bringTo(SagaState.AWAIT_STOCK, mall.anOrderThatWaits());
         for (int asked = 2; asked <= 7; asked++) {
             clock.advance(REPLY_TIMEOUT.multipliedBy(1 << (asked - 2)));

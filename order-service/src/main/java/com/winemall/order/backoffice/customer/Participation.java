@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 /// @param orders oldest first
 /// @param share absent unless it is an allocation
 /// @param wished units beyond the limit or the share
-/// @param granted how many of the wished units were granted; their orders are included in `orders`
+/// @param granted how many of the requested units were granted; their orders are included in
+///   `orders`
 /// @param isOver whether the sale no longer sells or grants units automatically
 record Participation(
         SaleId eventId,
@@ -30,18 +31,18 @@ record Participation(
         int wished,
         int granted) {
 
-    /// @param position the customer's position in the queue now, or at the time when the queue
-    ///   ended without serving the customer
+    /// @param position the customer's position on the waitlist now, or at the time when the
+    ///   waitlist ended without serving the customer
     /// @param lastSoldAt for `SOLD_OUT`: when the last unit before this attempt was taken
     record Attempt(
             Result result, Instant at, @Nullable Integer position, @Nullable Instant lastSoldAt) {}
 
     enum Result {
         WAITING,
-        /// The customer left the queue.
+        /// The customer left the waitlist.
         LEFT,
-        /// The customer got no units, because the queue ended, or too few units could still become
-        /// free.
+        /// The customer got no units, because the waitlist ended, or too few units could still
+        /// become free.
         NOT_SERVED,
         SOLD_OUT,
         ALREADY_ENTERED,

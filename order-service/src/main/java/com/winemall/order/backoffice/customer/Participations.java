@@ -135,7 +135,7 @@ class Participations {
                 row.getInt("granted"));
     }
 
-    /// Reads the customer's places in queues, the refused entries, and the lots in ballots.
+    /// Reads the customer's places on waitlists, the refused entries, and the lots in ballots.
     private Map<UUID, List<Attempt>> attempts(CustomerId customer) {
         Map<UUID, List<Attempt>> attempts = new HashMap<>();
         jdbc.sql(
@@ -196,8 +196,8 @@ class Participations {
         return attempts;
     }
 
-    /// Groups the customer's orders by their sale. An order for a wish that staff granted has no
-    /// `sale_id`, so its sale is taken from the wish.
+    /// Groups the customer's orders by their sale. An order for an allocation request that staff
+    /// granted has no `sale_id`, so its sale is taken from the request.
     private Map<UUID, List<OrderView>> orders(CustomerId customer) {
         var events =
                 jdbc

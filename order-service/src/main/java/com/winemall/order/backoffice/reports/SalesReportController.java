@@ -106,14 +106,16 @@ class SalesReportController {
                     from,
                     until,
                     sale,
-                    movements.ledger(DateRange.ofAtMostAYear(from, until, settings.get().zone()), id));
+                    movements.ledger(
+                            DateRange.ofAtMostAYear(from, until, settings.get().zone()), id));
         }
         if (sale == null || from != null || until != null) {
             throw ProblemException.invalid(
                     from == null ? "from" : "until",
                     "must be given; only with eventId may both days be left out");
         }
-        return new SalesReports.Scope(null, null, sale, movements.ledger(new DateRange(null, null), id));
+        return new SalesReports.Scope(
+                null, null, sale, movements.ledger(new DateRange(null, null), id));
     }
 
     /// @param from the first day, in the shop's zone

@@ -283,9 +283,9 @@ public record LockedOrder(Order order, OrderBatch batch) {
                 : new CancellationOutcome.NotPossible(order, "The order is " + order.status());
     }
 
-    /// Takes wines that the merchant has called off out of the order, and cancels it if nothing
-    /// that can be paid for is left. An order with other wines stays as it is while it is
-    /// undecided, being paid, or paid and in doubt, so the caller tries again.
+    /// Takes wines that the merchant has cancelled out of the order, and cancels it if nothing that
+    /// can be paid for is left. An order with other wines stays as it is while it is undecided,
+    /// being paid, or paid and in doubt, so the caller tries again.
     public void cancelWines(List<ProductId> wines, Order.Cancellation why) {
         var held = order.linesLeft();
         var lines =

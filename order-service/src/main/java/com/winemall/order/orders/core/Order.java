@@ -219,7 +219,7 @@ public final class Order {
         move(OrderStatus.BACKORDERED, askAgainAt);
     }
 
-    /// Sets the prices once the stock is reserved. If the order was queued, it leaves the queue.
+    /// Sets the prices once the stock is reserved. A backorder leaves its queue.
     void price(Bill priced) {
         revision.edit().position = null;
         setBill(priced);

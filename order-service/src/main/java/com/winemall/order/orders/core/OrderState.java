@@ -35,7 +35,7 @@ public final class OrderState {
     /// This is null before the order is placed.
     public @Nullable Conditions conditions;
 
-    /// The position in the queue for stock, from 1.
+    /// The position in the backorder queue, from 1.
     public @Nullable Integer position;
 
     public @Nullable Instant paymentDueAt;

@@ -4,10 +4,10 @@ import java.time.Duration;
 
 /// The times that all orders share. Only simulations use others than [#STANDARD].
 ///
-/// @param waitMax how long an order is queued at most
+/// @param waitMax how long an order is backordered at most
 /// @param outcomeTimeout how long an order waits for the saga's answer before its event is sent
 ///   again
-/// @param backorderTimeout how long a queued order waits before its event is sent again
+/// @param backorderTimeout how long a backorder waits before its event is sent again
 public record OrderTimes(Duration waitMax, Duration outcomeTimeout, Duration backorderTimeout) {
 
     public static final OrderTimes STANDARD =

@@ -42,7 +42,7 @@ class PaymentExtensionController {
     }
 
     /// Moves the payment deadline by one payment window, up to ten times, while no other order is
-    /// queued for the wine. The customer's e-mail address has to be confirmed.
+    /// backordered for the wine. The customer's e-mail address has to be confirmed.
     @Operation(
             summary = "Ask for more time to pay",
             description =

@@ -27,7 +27,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
 /// Cancels the orders of former customers that are unpaid or cannot be sent, and removes these
-/// customers from the queues of releases. Paid orders with an address are still sent.
+/// customers from the waitlists of releases. Paid orders with an address are still sent.
 ///
 /// It also deletes the addresses and notes in their orders, adjustments and refunds. For paid
 /// orders, this happens when the retention period for contracts is over, and for other orders at

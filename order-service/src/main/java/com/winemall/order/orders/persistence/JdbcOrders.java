@@ -4,10 +4,10 @@ import static com.winemall.order.orders.persistence.OrderRows.SELECT;
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
-import com.winemall.order.orders.WireNames;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.Orders;
+import com.winemall.order.orders.WireNames;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderStatus;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;

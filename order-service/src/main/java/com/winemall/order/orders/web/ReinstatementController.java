@@ -77,8 +77,8 @@ class ReinstatementController {
     }
 
     /// Moves the order's money to a new order with the same wines and prices, and answers with that
-    /// one after waiting a few seconds for its payment. It takes only bottles that no order, queue
-    /// or sale claims. A repeated call answers with the same order.
+    /// one after waiting a few seconds for its payment. It takes only bottles that no order,
+    /// backorder or sale claims. A repeated call answers with the same order.
     @Operation(
             summary = "Fill a lapsed order whose money has come late",
             description =

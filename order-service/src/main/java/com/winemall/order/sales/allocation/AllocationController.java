@@ -221,7 +221,7 @@ class AllocationController {
 
     enum Stage {
         OPEN,
-        /// Wishes may still be granted.
+        /// Allocation requests may still be granted.
         GRANTING,
         CLOSED
     }

@@ -1,23 +1,18 @@
 package com.winemall.order.sales.allocation;
 
-import io.swagger.v3.oas.annotations.tags.Tag;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.winemall.contracts.CustomerId;
-import com.winemall.order.sales.Allocations;
-import com.winemall.order.sales.Allocations.LoggedAction;
 import com.winemall.order.sales.Sales;
 import com.winemall.order.sales.core.Offer;
 import com.winemall.order.sales.core.Share;
 import com.winemall.order.sales.web.KnownSales;
 import com.winemall.order.shop.Members;
 import com.winemall.spreadsheets.CsvWriter;
-import com.winemall.starter.web.PageOf;
-import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.ProblemCodes;
 import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.servlet.http.HttpServletRequest;
-import jakarta.validation.Valid;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -69,7 +64,7 @@ class AllocationListController {
     /// @param shown the index of the item whose fields each row has at its top
     private List<ListedShare> listed(Offer offer, int shown, HttpServletRequest request) {
         var lists = offer.items().stream().map(it -> sales.recordsOf(it.id()).holdings()).toList();
-        // The list of a wine that was called off no longer follows the merchant's changes.
+        // The list of a wine that was cancelled no longer follows the merchant's changes.
         var customers =
                 IntStream.range(0, lists.size())
                         .filter(i ->

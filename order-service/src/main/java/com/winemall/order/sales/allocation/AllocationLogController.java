@@ -1,38 +1,22 @@
 package com.winemall.order.sales.allocation;
 
-import io.swagger.v3.oas.annotations.tags.Tag;
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import com.winemall.contracts.CustomerId;
 import com.winemall.order.sales.Allocations;
 import com.winemall.order.sales.Allocations.LoggedAction;
-import com.winemall.order.sales.Sales;
-import com.winemall.order.sales.core.Offer;
-import com.winemall.order.sales.core.Share;
 import com.winemall.order.sales.web.KnownSales;
-import com.winemall.order.shop.Members;
-import com.winemall.spreadsheets.CsvWriter;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.ProblemCodes;
 import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.annotation.security.RolesAllowed;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
-import java.util.Objects;
 import java.util.UUID;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.HttpHeaders;
-import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
-import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBody;
 
 /// Shows staff what has happened in an allocation.
 @RestController

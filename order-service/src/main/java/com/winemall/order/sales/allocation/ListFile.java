@@ -79,7 +79,9 @@ final class ListFile {
     }
 
     /// @param chooseColumns finds the columns of the [#layout] in the rows of a table
-    List<Row> rows(List<SpreadsheetReader.Row> file, Function<List<SpreadsheetReader.Row>, MappedFile> chooseColumns) {
+    List<Row> rows(
+            List<SpreadsheetReader.Row> file,
+            Function<List<SpreadsheetReader.Row>, MappedFile> chooseColumns) {
         var pasted = file.stream().filter(it -> !isTyped(it)).toList();
         var table = chooseColumns.apply(pasted);
         boolean isInOrder =

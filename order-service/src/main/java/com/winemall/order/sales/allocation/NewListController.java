@@ -207,7 +207,8 @@ class NewListController {
                 .orElseThrow(() -> SaleProblem.notFound(offer.id().value()));
     }
 
-    private ProblemException problem(Offer offer, CheckedList list, NewAllocationList.RefusedColumn column) {
+    private ProblemException problem(
+            Offer offer, CheckedList list, NewAllocationList.RefusedColumn column) {
         return column.why() instanceof SaleRefusal.LessThanTaken(int row, int taken)
                 ? list.lessThanTaken(row, column.index(), taken)
                 : views.problem(offer.items().get(column.index()), column.why());
@@ -216,7 +217,7 @@ class NewListController {
     /// A row of a new list. It has no validation annotations: [CheckedList] checks it, so that each
     /// error names its row.
     ///
-    /// @param quantity 0 for a customer who can only wish
+    /// @param quantity 0 for a customer who can only make a request
     /// @param quantities in place of `quantity`: one for each wine, in the order of the offer
     record NewShare(
             String email,

@@ -2,16 +2,16 @@ package com.winemall.order.sales.allocation;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
-import com.winemall.order.sales.core.AllocationOrder;
 import com.winemall.order.sales.core.AllocationBalances;
 import com.winemall.order.sales.core.AllocationLogEntry.Action;
+import com.winemall.order.sales.core.AllocationOrder;
 import java.util.List;
 
 /// What a customer has of an allocation, without orders that have ended.
 ///
 /// @param quantity of the share
 /// @param taken of the share
-/// @param granted of the wish
+/// @param granted of the allocation request
 /// @param given by hand
 record ShareView(
         int quantity,
@@ -48,7 +48,8 @@ record ShareView(
     record ShareOrder(OrderId orderId, int quantity, boolean paid) {
 
         static ShareOrder of(AllocationOrder draw) {
-            return new ShareOrder(draw.orderId(), draw.quantity(), draw.state() == AllocationOrder.State.PAID);
+            return new ShareOrder(
+                    draw.orderId(), draw.quantity(), draw.state() == AllocationOrder.State.PAID);
         }
     }
 }

@@ -50,7 +50,7 @@ sealed interface AdmissionRules permits ReleaseRules, AllocationRules, BallotRul
     /// An operator opens the sale before its start.
     Optional<SaleRefusal> openNow();
 
-    /// Returns why an operator cannot close the sale without calling it off.
+    /// Returns why an operator cannot close the sale without cancelling it.
     default Optional<SaleRefusal> whyNotClosed() {
         return Optional.empty();
     }

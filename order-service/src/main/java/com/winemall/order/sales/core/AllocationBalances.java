@@ -86,7 +86,8 @@ public final class AllocationBalances {
                 drawsOf(customer).stream(),
                 it ->
                         it.action() == action
-                                && (it.isLive() || it.state() == AllocationOrder.State.WRITTEN_OFF));
+                                && (it.isLive()
+                                        || it.state() == AllocationOrder.State.WRITTEN_OFF));
     }
 
     public int units(Predicate<AllocationOrder> which) {
@@ -109,17 +110,23 @@ public final class AllocationBalances {
     /// are neither in a share nor given by staff. After the end, they are the units that no order
     /// has.
     public int free(Sale allocation) {
-        int promised = allocation.status().isOver() ? units(AllocationOrder::hasUnits) : listed() + given();
+        int promised =
+                allocation.status().isOver()
+                        ? units(AllocationOrder::hasUnits)
+                        : listed() + given();
         return allocation.plan().quantity() - promised;
     }
 
     /// Whether every order is paid, or has given its units back.
     boolean isSettled() {
-        return units(it -> it.state() == AllocationOrder.State.UNPAID || it.state() == AllocationOrder.State.ENDING) == 0;
+        return units(it ->
+                it.state() == AllocationOrder.State.UNPAID
+                        || it.state() == AllocationOrder.State.ENDING)
+                == 0;
     }
 
-    /// Deals units to the wishes by [RoundRobin], in the order of the list. A customer who has
-    /// cancelled a granted order or a part of it, or has not paid it, gets no more.
+    /// Deals units to the allocation requests by [RoundRobin], in the order of the list. A customer
+    /// who has cancelled a granted order or a part of it, or has not paid it, gets no more.
     ///
     /// @return the units for each customer, in the order of the list
     Map<CustomerId, Integer> deal(int units) {

@@ -13,7 +13,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Changes the holdings of an allocation, and notes each change among the effects to be stored.
-record AllocationChanges(SaleEffects effects, SaleContext context, Supplier<AllocationBalances> source) {
+record AllocationChanges(
+        SaleEffects effects, SaleContext context, Supplier<AllocationBalances> source) {
 
     AllocationBalances holdings() {
         return source.get();
@@ -34,13 +35,16 @@ record AllocationChanges(SaleEffects effects, SaleContext context, Supplier<Allo
     /// Adds an entry without an order to the log.
     void note(Action action, @Nullable CustomerId customer, int quantity, @Nullable String staff) {
         effects.log()
-                .add(new AllocationLogEntry(context.now(), action, customer, quantity, null, null, staff));
+                .add(
+                        new AllocationLogEntry(
+                                context.now(), action, customer, quantity, null, null, staff));
     }
 
     /// Places an order of one wine for a customer who may be away.
     ///
     /// @param action GRANTED or GIVEN
-    AllocationOrder draw(Sale sale, Action action, CustomerId customer, int quantity, @Nullable String staff) {
+    AllocationOrder draw(
+            Sale sale, Action action, CustomerId customer, int quantity, @Nullable String staff) {
         var origin = action == Action.GRANTED ? OrderOrigin.ALLOCATION_REQUEST : OrderOrigin.STAFF;
         var order =
                 place(
@@ -70,7 +74,14 @@ record AllocationChanges(SaleEffects effects, SaleContext context, Supplier<Allo
                         new AllocationLogEntry(
                                 context.now(), action, customer, quantity, order.id(), key, staff));
         var draw =
-                new AllocationOrder(action, customer, order.id(), quantity, quantity, key, AllocationOrder.State.UNPAID);
+                new AllocationOrder(
+                        action,
+                        customer,
+                        order.id(),
+                        quantity,
+                        quantity,
+                        key,
+                        AllocationOrder.State.UNPAID);
         holdings().add(draw);
         return draw;
     }

@@ -32,7 +32,7 @@ public record AllocationLogEntry(
         REMINDED,
         /// With the units that were not taken.
         ENDED,
-        /// An order for a wish.
+        /// An order for an allocation request.
         GRANTED,
         /// An order that staff placed for a customer.
         GIVEN,

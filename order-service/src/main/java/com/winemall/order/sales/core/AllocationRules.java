@@ -63,7 +63,7 @@ public final class AllocationRules implements AdmissionRules {
     }
 
     /// Replaces the list. Customers whose quantity changes after the offers were sent are told. A
-    /// customer who is left out keeps what was ordered, and can neither take nor wish any more.
+    /// customer who is left out keeps what was ordered, and can neither take nor request any more.
     ///
     /// @param quantities a column of a [NewAllocationList] that [#whyNotReplacedBy] has accepted
     void replace(SequencedMap<CustomerId, Integer> quantities, String staff) {
@@ -121,10 +121,12 @@ public final class AllocationRules implements AdmissionRules {
     /// Places an order for a customer, of units that no share and no order has.
     public AllocationOrderResult give(CustomerId customer, int quantity, String staff) {
         if (sale.current().cancellation() != null) {
-            return new AllocationOrderResult.Refused(new SaleRefusal.WrongStatus("The allocation was called off"));
+            return new AllocationOrderResult.Refused(
+                    new SaleRefusal.WrongStatus("The allocation was cancelled"));
         }
         if (!sale.status.hasUnits()) {
-            return new AllocationOrderResult.Refused(new SaleRefusal.WrongStatus("The allocation has no units"));
+            return new AllocationOrderResult.Refused(
+                    new SaleRefusal.WrongStatus("The allocation has no units"));
         }
         if (quantity > free()) {
             return new AllocationOrderResult.Refused(new SaleRefusal.TooFewUnits(quantity, free()));
@@ -359,7 +361,7 @@ public final class AllocationRules implements AdmissionRules {
         list.note(Action.ENDED, null, free(), null);
     }
 
-    /// The units of an unpaid order come back, and may then go to a wish.
+    /// The units of an unpaid order come back, and may then go to an allocation request.
     @Override
     public boolean awaitsOrders() {
         return !holdings().isSettled();

@@ -1,10 +1,10 @@
 package com.winemall.order.sales.core;
 
 import com.winemall.contracts.CancelReason;
-import com.winemall.order.sales.core.BallotRecords.FollowedLot;
-import com.winemall.order.sales.core.LotOutcome.Stage;
 import com.winemall.order.sales.core.BallotOutcome.By;
 import com.winemall.order.sales.core.BallotOutcome.Event;
+import com.winemall.order.sales.core.BallotRecords.FollowedLot;
+import com.winemall.order.sales.core.LotOutcome.Stage;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;

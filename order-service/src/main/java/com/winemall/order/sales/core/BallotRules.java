@@ -116,14 +116,14 @@ record BallotRules(LockedSale sale) implements AdmissionRules, GrantPolicy {
         }
         if (!records().progress().hasBeenDrawn()) {
             return SaleRefusal.wrongStatus(
-                    "Entrants are waiting for the draw; call the ballot off instead, which tells them");
+                    "Entrants are waiting for the draw; cancel the ballot instead, which tells them");
         }
         return records().waitingLots(sale.id, SalePlan.PER_CUSTOMER_MAX, 1).isEmpty()
                         && records().claimsOn(sale.id).awaitingOrders() == 0
                 ? Optional.empty()
                 : SaleRefusal.againstEntrants(
                         "endsAt",
-                        "Lots are waiting for bottles that come back; let the ballot end by itself, or call it off");
+                        "Lots are waiting for bottles that come back; let the ballot end by itself, or cancel it");
     }
 
     @Override
@@ -145,7 +145,7 @@ record BallotRules(LockedSale sale) implements AdmissionRules, GrantPolicy {
         return Optional.empty();
     }
 
-    /// A ballot has no wishes.
+    /// A ballot has no allocation requests.
     @Override
     public boolean grant() {
         return false;

@@ -10,7 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// Calls a sale off, or deletes one that was planned by mistake.
+/// Cancels a sale, or deletes one that was planned by mistake.
 public record CancellationRules(LockedSale sale) {
 
     private static final int ORDERS_PER_STEP = 100;
@@ -82,7 +82,7 @@ public record CancellationRules(LockedSale sale) {
                 .toList();
     }
 
-    /// Takes all wines that were called off out of one of [SaleEffects#cancelledOrders].
+    /// Takes all wines that were cancelled out of one of [SaleEffects#cancelledOrders].
     public void applyTo(LockedOrder order) {
         var wines =
                 sale.offer.items().stream()

@@ -3,17 +3,17 @@ package com.winemall.order.sales.core;
 import java.util.Optional;
 
 /// Takes a sale from its end to the return of its units: it waits for the orders of all admissions,
-/// grants wishes, and hands out the rest.
+/// grants allocation requests, and hands out the rest.
 public record ClosingRules(LockedSale sale) {
 
-    /// Chooses where the units go that neither admissions nor wishes have taken.
+    /// Chooses where the units go that neither admissions nor allocation requests have taken.
     public Optional<SaleRefusal> choose(Leftover next) {
         if (sale.hasReturnedUnits()) {
             return SaleRefusal.wrongStatus("The rest has left the sale");
         }
         if (sale.cancellation != null) {
             return SaleRefusal.wrongStatus(
-                    "The sale was called off, so its rest goes back to the stock");
+                    "The sale was cancelled, so its rest goes back to the stock");
         }
         sale.leftover = next;
         reconsiderKeptUnits();
@@ -29,8 +29,8 @@ public record ClosingRules(LockedSale sale) {
         }
     }
 
-    /// Units that an allocation has asked for are also meant for its wishes, so it waits for them.
-    /// A closed pool cannot grow; such units go back with the rest.
+    /// Units that an allocation has asked for are also meant for its requests, so it waits for
+    /// them. A closed pool cannot grow; such units go back with the rest.
     void keepClosing() {
         if (sale.admission.storesAdmissionsLater()) {
             sale.growsTo = null;

@@ -1,13 +1,13 @@
 package com.winemall.order.sales.core;
 
-/// How the rest of an ended sale goes to customers who have wished for more.
+/// How the rest of an ended sale goes to customers who have requested more.
 sealed interface GrantPolicy permits OldestRequestFirst, RequestsInListOrder, BallotRules {
 
-    /// Places orders for wishes. It is called again and again while the sale is SETTLED.
+    /// Places orders for requests. It is called again and again while the sale is SETTLED.
     ///
-    /// @return whether the sale has to keep its units for further wishes
+    /// @return whether the sale has to keep its units for further requests
     boolean grant();
 
-    /// The rest leaves the sale, so it grants no more wishes.
+    /// The rest leaves the sale, so it grants no more requests.
     default void end() {}
 }

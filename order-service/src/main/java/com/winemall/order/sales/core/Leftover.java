@@ -5,7 +5,7 @@ import com.winemall.contracts.SaleId;
 import jakarta.validation.constraints.NotNull;
 import org.jspecify.annotations.Nullable;
 
-/// Where the units go that neither shares nor wishes have taken.
+/// Where the units go that neither shares nor allocation requests have taken.
 ///
 /// @param releaseId for [Destination#RELEASE] only: the release of the same product to which they
 ///   are transferred

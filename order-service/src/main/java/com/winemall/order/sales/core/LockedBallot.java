@@ -97,7 +97,7 @@ public final class LockedBallot {
     }
 
     /// A ballot that has no bottles yet can still be planned anew. Once its list has closed, it is
-    /// drawn even if it is called off, so that the shop cannot hide a result that it dislikes.
+    /// drawn even if it is cancelled, so that the shop cannot hide a result that it dislikes.
     private void closeEntries() {
         if (hasEnded()) {
             begin(Step.DONE);

@@ -113,7 +113,8 @@ public final class LockedSale {
 
     /// Opens the sale now, or as soon as it has its units.
     public Optional<SaleRefusal> open() {
-        var refusal = isOver() ? SaleRefusal.wrongStatus("The sale has ended") : admission.openNow();
+        var refusal =
+                isOver() ? SaleRefusal.wrongStatus("The sale has ended") : admission.openNow();
         if (refusal.isEmpty() && status == SaleStatus.SCHEDULED) {
             allotment().allot();
         } else if (refusal.isEmpty() && status == SaleStatus.OPEN) {

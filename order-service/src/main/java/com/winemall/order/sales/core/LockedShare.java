@@ -25,7 +25,11 @@ public final class LockedShare {
     private final Instant now;
     private final List<Part> parts;
 
-    LockedShare(Offer offer, CustomerId customer, Function<Sale, AllocationChanges> lists, Instant now) {
+    LockedShare(
+            Offer offer,
+            CustomerId customer,
+            Function<Sale, AllocationChanges> lists,
+            Instant now) {
         this.offer = offer;
         this.now = now;
         this.parts =
@@ -81,7 +85,9 @@ public final class LockedShare {
         boolean hasAll = open().allMatch(it -> it.left() == 0);
         return anyDraw(it ->
                         it.action() == Action.TAKEN
-                                && (hasAll ? it.isLive() : it.state() == AllocationOrder.State.UNPAID))
+                                && (hasAll
+                                        ? it.isLive()
+                                        : it.state() == AllocationOrder.State.UNPAID))
                 .map(it -> new SaleRefusal.TakenBefore(it.orderId()));
     }
 
@@ -90,7 +96,8 @@ public final class LockedShare {
         for (var part : wanted) {
             if (part.unitsIn(quantities) > part.left()) {
                 return Optional.of(
-                        new SaleRefusal.MoreThanTheShare(part.item.plan().productId(), part.left()));
+                        new SaleRefusal.MoreThanTheShare(
+                                part.item.plan().productId(), part.left()));
             }
         }
         return wanted.stream().anyMatch(it -> it.unitsIn(quantities) > it.inAllotment())
@@ -131,9 +138,10 @@ public final class LockedShare {
         return whyNotOffered(declined);
     }
 
-    /// Wishes for units of one wine beyond the share.
+    /// Requests units of one wine beyond the share.
     ///
-    /// @param quantity 0 withdraws the wish, which is possible until a part of it is granted
+    /// @param quantity 0 withdraws the allocation request, which is possible until a part of it is
+    ///   granted
     public Optional<SaleRefusal> request(SaleId item, int quantity) {
         var part = partOf(item);
         if (part.last(it -> it.action() == Action.GRANTED).isPresent()) {
@@ -157,7 +165,8 @@ public final class LockedShare {
         return some.stream().anyMatch(Part::isOpen)
                 ? Optional.empty()
                 : Optional.of(
-                        new SaleRefusal.Ended(LockedSale.earlier(offer.first().plan().endsAt(), now)));
+                        new SaleRefusal.Ended(
+                                LockedSale.earlier(offer.first().plan().endsAt(), now)));
     }
 
     private Stream<Part> open() {

@@ -16,7 +16,8 @@ public final class LockedShares {
     private final Map<SaleId, AllocationChanges> lists = new HashMap<>();
 
     /// @param holdings reads an item's shares and orders of the customers whose shares are locked
-    public LockedShares(Offer offer, Function<SaleId, AllocationBalances> holdings, SaleContext context) {
+    public LockedShares(
+            Offer offer, Function<SaleId, AllocationBalances> holdings, SaleContext context) {
         this.offer = offer;
         this.context = context;
         for (var item : offer.items()) {

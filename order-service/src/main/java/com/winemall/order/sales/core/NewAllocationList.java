@@ -9,10 +9,11 @@ import java.util.stream.IntStream;
 
 /// The merchant's list for an allocation, with a column for each wine.
 ///
-/// @param rows the units of each item, by customer, in the order in which wishes are granted
+/// @param rows the units of each item, by customer, in the order in which allocation requests are
+///   granted
 public record NewAllocationList(SequencedMap<CustomerId, List<Integer>> rows) {
 
-    /// Replaces the lists of all items, or of none. The column of a wine that was called off is
+    /// Replaces the lists of all items, or of none. The column of a wine that was cancelled is
     /// ignored, so that staff can go on using their file.
     public Optional<RefusedColumn> applyTo(LockedOffer offer, String staff) {
         var items = offer.items();

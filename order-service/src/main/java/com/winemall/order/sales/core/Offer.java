@@ -71,7 +71,7 @@ public record Offer(List<Sale> items) {
     }
 
     /// Returns the item whose status stands for the offer: an open one, or else one that has not
-    /// ended, or else one that was not called off.
+    /// ended, or else one that was not cancelled.
     public Sale leading() {
         return Collections.min(
                 items,
@@ -80,7 +80,7 @@ public record Offer(List<Sale> items) {
                         .thenComparing(it -> it.cancellation() != null));
     }
 
-    /// Returns the items that were called off last and together, or none unless all are called off.
+    /// Returns the items that were cancelled last and together, or none unless all are cancelled.
     public List<Sale> cancelledLast() {
         var byTime = new TreeMap<Instant, List<Sale>>();
         for (var item : items) {
@@ -93,7 +93,7 @@ public record Offer(List<Sale> items) {
         return byTime.sequencedValues().getLast();
     }
 
-    /// Returns the merchant's last words if all items were called off, and otherwise null.
+    /// Returns the merchant's last words if all items were cancelled, and otherwise null.
     public @Nullable String cancellationMessage() {
         var last = cancelledLast();
         return last.isEmpty() ? null : last.getFirst().cancellationMessage();

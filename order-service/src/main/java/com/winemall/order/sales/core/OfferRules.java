@@ -26,7 +26,7 @@ public record OfferRules(LockedOffer offer) {
         for (var it : offer.items()) {
             if (!changing.contains(it)
                     && !next.apply(it).equals(next.apply(it).withWineOf(it.plan))) {
-                return SaleRefusal.wrongStatus("A wine that was called off cannot change");
+                return SaleRefusal.wrongStatus("A wine that was cancelled cannot change");
             }
         }
         // A change that asks for more units is repeated when they have come. Until then, only an
@@ -46,7 +46,8 @@ public record OfferRules(LockedOffer offer) {
     private Optional<SaleRefusal> arrange(
             List<SalePlan> plans, Function<SalePlan, Leftover> leftover, String staff) {
         if (offer.items().stream().anyMatch(it -> it.status != SaleStatus.SCHEDULED)) {
-            return SaleRefusal.wrongStatus("The units are set aside, so the wine and the price stay");
+            return SaleRefusal.wrongStatus(
+                    "The units are set aside, so the wine and the price stay");
         }
         var first = offer.first();
         if (!sells(first, plans.getFirst().productId())) {
@@ -127,7 +128,7 @@ public record OfferRules(LockedOffer offer) {
         shareTermsOf(leading);
     }
 
-    /// Calls one wine off. The pool of a release closes with its last open item, so the items that
+    /// Cancels one wine. The pool of a release closes with its last open item, so the items that
     /// are still waiting for their units end then, too.
     public void cancel(SaleId item, String message) {
         var sale = offer.item(item);

@@ -8,9 +8,10 @@ import com.winemall.order.orders.core.placement.OrderOrigin;
 import java.util.List;
 import java.util.Objects;
 
-/// The wishes of a release get one unit each in turn, beginning with the oldest wish. Each wish has
-/// one turn and gets at most one order. While wishes are open, the release also waits for the units
-/// of orders that may end unpaid. Staff can grant the remaining wishes later, from the stock.
+/// The requests of a release get one unit each in turn, beginning with the oldest request. Each
+/// request has one turn and gets at most one order. While requests are open, the release also waits
+/// for the units of orders that may end unpaid. Staff can grant the remaining requests later, from
+/// the stock.
 record OldestRequestFirst(LockedSale sale) implements GrantPolicy {
 
     @Override
@@ -27,7 +28,10 @@ record OldestRequestFirst(LockedSale sale) implements GrantPolicy {
         var whole =
                 open.stream()
                         .map(request ->
-                                order(new OrderId(sale.context.ids().get()), request, request.quantity()))
+                                order(
+                                        new OrderId(sale.context.ids().get()),
+                                        request,
+                                        request.quantity()))
                         .toList();
         var allowed = sale.context.limits().unitsAllowed(whole);
         var dealt =

@@ -42,7 +42,8 @@ public record PlanRules(LockedSale sale) {
             return unitsAreOnTheirWay();
         }
         if (sale.status != SaleStatus.SCHEDULED && !next.hasWineAndPriceOf(sale.plan)) {
-            return SaleRefusal.wrongStatus("The units are set aside, so the wine and the price stay");
+            return SaleRefusal.wrongStatus(
+                    "The units are set aside, so the wine and the price stay");
         }
         return sale.admission
                 .whyNotChangedTo(next)

@@ -113,7 +113,7 @@ final class ReleaseRules implements AdmissionRules {
         return sale.plan.safeguards().lottery().compareTo(Lottery.WINDOW_MIN) > 0 && hasEntrants()
                 ? SaleRefusal.againstEntrants(
                         "endsAt",
-                        "Lots are waiting for the draw or in the queue; let the release end by itself, or call it off")
+                        "Lots are waiting for the draw or on the waitlist; let the release end by itself, or cancel it")
                 : Optional.empty();
     }
 

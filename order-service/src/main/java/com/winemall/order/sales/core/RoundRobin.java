@@ -4,21 +4,21 @@ import java.util.Comparator;
 import java.util.PriorityQueue;
 import java.util.stream.IntStream;
 
-/// Deals units to wishes: one to each in their order, then a second one, and so on, so that a large
-/// wish does not take all.
+/// Deals units to requests: one to each in their order, then a second one, and so on, so that a
+/// large request does not take all.
 final class RoundRobin {
 
     private RoundRobin() {}
 
-    /// @return the units for each wish
+    /// @return the units for each request
     static int[] deal(int[] requested, int units) {
         return deal(requested, new int[requested.length], units);
     }
 
     /// Goes on where an earlier deal has stopped.
     ///
-    /// @param granted the units that each wish has already
-    /// @return the further units for each wish
+    /// @param granted the units that each request has already
+    /// @return the further units for each request
     static int[] deal(int[] requested, int[] granted, int units) {
         var dealt = new int[requested.length];
         var turns =

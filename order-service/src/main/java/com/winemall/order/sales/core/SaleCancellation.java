@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// The merchant has called a sale off. Its orders are cancelled and its customers are told in steps
+/// The merchant has cancelled a sale. Its orders are cancelled and its customers are told in steps
 /// of one transaction each, so that any instance can go on after a crash.
 ///
 /// @param message the merchant's words to the customers

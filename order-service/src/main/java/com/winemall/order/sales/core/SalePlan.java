@@ -19,11 +19,12 @@ import org.jspecify.annotations.Nullable;
 /// @param price of one unit in minor units; absent for the list price
 /// @param startsAt planned start
 /// @param perCustomer units that one customer may have, paid or not
-/// @param hasWaitlist whether customers may queue once the release is sold out
+/// @param hasWaitlist whether customers may join the waitlist once the release is sold out
 /// @param arrivalsPerSecond rate of the waiting room; absent for the default
 /// @param tiers empty if it opens to all at once; see [TierSchedule]
-/// @param paymentWindow the time to pay for customers who get units from the queue or for a wish;
-///   absent for the shop's default, which a release or a ballot takes over when it opens
+/// @param paymentWindow the time to pay for customers who get units from the waitlist or for an
+///   allocation request; absent for the shop's default, which a release or a ballot takes over when
+///   it opens
 /// @param message the merchant's words in the offers of an allocation. Only staff and the customers
 ///   on its list can read them
 /// @param paymentMethods those of the shop's methods that its customers may use; empty for all of

@@ -20,13 +20,15 @@ public interface SaleRecords {
     /// Returns the tables of a ballot. They belong to its first item.
     BallotRecords ballot();
 
-    /// Returns whether a customer was ever queued or had an order.
+    /// Returns whether a customer was ever waitlisted or had an order.
     boolean hasCustomers();
 
-    /// Returns whether a customer of a release has a lot that is not drawn yet, or is in the queue.
+    /// Returns whether a customer of a release has a lot that is not drawn yet, or is on the
+    /// waitlist.
     boolean hasWaitingCustomers();
 
-    /// Returns the customers who were admitted, queued or offered a share, ordered by their ids.
+    /// Returns the customers who were admitted, waitlisted or offered a share, ordered by their
+    /// ids.
     ///
     /// @param after null for the first ones
     List<CustomerId> participants(@Nullable UUID after, int max);
@@ -48,8 +50,8 @@ public interface SaleRecords {
     /// Counts the units of an ended release that no order has.
     UnitsLeft unitsLeft();
 
-    /// Locks the oldest wishes of a release that have not had their turn, if their customers still
-    /// have an order of the release.
+    /// Locks the oldest allocation requests of a release that have not had their turn, if their
+    /// customers still have an order of the release.
     List<AllocationRequest> lockNextRequests(int max);
 
     /// @param open orders that have neither ended nor left the shop

@@ -15,7 +15,7 @@ public sealed interface SaleRefusal {
     /// @param what a sentence that says what the status does not allow
     record WrongStatus(String what) implements SaleRefusal {}
 
-    /// The customer is not on the list, or can only wish.
+    /// The customer is not on the list, or can only make a request.
     record NoShare() implements SaleRefusal {}
 
     /// The customer has an unpaid order from the share, or has already taken the whole share.
@@ -53,7 +53,7 @@ public sealed interface SaleRefusal {
 
     record RequestGranted() implements SaleRefusal {}
 
-    /// The sale cannot be deleted, because a customer was queued or had an order, even if that
+    /// The sale cannot be deleted, because a customer was waitlisted or had an order, even if that
     /// order has ended since.
     record HasCustomers() implements SaleRefusal {}
 

@@ -12,8 +12,8 @@ public enum SaleStatus {
     /// The sale admits no more customers. A release is still storing earlier admissions, or an
     /// allocation waits for units that it has asked for.
     CLOSING,
-    /// All admissions are orders. The sale keeps the rest of its units for its wishes, and while
-    /// orders may still take or return some.
+    /// All admissions are orders. The sale keeps the rest of its units for its allocation requests,
+    /// and while orders may still take or return some.
     SETTLED,
     /// The rest of an allocation waits for a decision of staff.
     KEPT,

@@ -6,9 +6,9 @@ import com.winemall.contracts.SaleId;
 import com.winemall.contracts.order.EntryDecided;
 import com.winemall.firstcome.admission.AdmissionService;
 import com.winemall.firstcome.pool.Admission;
+import com.winemall.firstcome.pool.AdmissionAttempt;
 import com.winemall.firstcome.pool.AdmissionResult;
 import com.winemall.firstcome.pool.Arrival;
-import com.winemall.firstcome.pool.AdmissionAttempt;
 import com.winemall.order.orders.Buyers;
 import com.winemall.order.orders.PackSizes;
 import com.winemall.order.sales.core.Sale;
@@ -65,7 +65,8 @@ public class EnterReleaseHandler {
                 .map(entry ->
                         isForPool.test(entry)
                                 ? Optional.of(told(entry, attempts.next()))
-                                : refuse(entry).<AdmissionAttempt>map(AdmissionAttempt.Decided::new))
+                                : refuse(entry)
+                                        .<AdmissionAttempt>map(AdmissionAttempt.Decided::new))
                 .toList();
     }
 
@@ -88,9 +89,11 @@ public class EnterReleaseHandler {
         return entry.offer().items().stream()
                 .filter(it ->
                         it.status() != SaleStatus.OPEN
-                                && entry.quantityOf(it) > it.waves().perCustomer(entry.eligibility()))
+                                && entry.quantityOf(it)
+                                        > it.waves().perCustomer(entry.eligibility()))
                 .findFirst()
-                .map(it -> new AdmissionResult.TooMany(it.waves().perCustomer(entry.eligibility())));
+                .map(it ->
+                        new AdmissionResult.TooMany(it.waves().perCustomer(entry.eligibility())));
     }
 
     private static boolean isAccountAdmitted(EnterSale entry) {

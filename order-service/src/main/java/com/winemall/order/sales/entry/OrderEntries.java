@@ -17,8 +17,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
-/// Updates the admission or the wish behind an order when the order is paid, reduced or undone. An
-/// admission's reference is the order's id.
+/// Updates the admission or the allocation request behind an order when the order is paid, reduced
+/// or undone. An admission's reference is the order's id.
 @Component
 class OrderEntries implements OrderBatchListener {
 
@@ -42,7 +42,9 @@ class OrderEntries implements OrderBatchListener {
         release(undone, order -> order.status() != OrderStatus.TIMEOUT, "cancelled");
         var notGranted =
                 undone.stream()
-                        .filter(order -> order.origin() == OrderOrigin.ALLOCATION_REQUEST && order.wasRefused())
+                        .filter(order ->
+                                order.origin() == OrderOrigin.ALLOCATION_REQUEST
+                                        && order.wasRefused())
                         .map(Order::id)
                         .toList();
         if (!notGranted.isEmpty()) {

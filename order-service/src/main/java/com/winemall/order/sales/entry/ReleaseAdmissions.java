@@ -108,8 +108,8 @@ class ReleaseAdmissions implements PoolOwner {
                 Admission.byReference(admissions).stream()
                         .map(lines -> order(lines, now))
                         .toList());
-        // Only customers from the queue are notified. The others were admitted at once, and got the
-        // result in the HTTP response.
+        // Only customers from the waitlist are notified. The others were admitted at once, and got
+        // the result in the HTTP response.
         var served = admissions.stream().filter(Admission::fromWaitlist).toList();
         tell(served, "ADMITTED", now);
         AfterCommit.run(
@@ -163,7 +163,7 @@ class ReleaseAdmissions implements PoolOwner {
         }
     }
 
-    /// A customer who joins several queues at once gets one mail, about the best position.
+    /// A customer who joins several waitlists at once gets one mail, about the best position.
     @Override
     public void joined(List<WaitlistPosition> people) {
         var now = clock.instant();
@@ -174,7 +174,8 @@ class ReleaseAdmissions implements PoolOwner {
                                         it -> List.of(it.poolId(), it.person()),
                                         it -> it,
                                         BinaryOperator.minBy(
-                                                Comparator.comparingLong(WaitlistPosition::position)),
+                                                Comparator.comparingLong(
+                                                        WaitlistPosition::position)),
                                         LinkedHashMap::new));
         outbox.addAfterRush(
                 best.values().stream()
@@ -223,7 +224,7 @@ class ReleaseAdmissions implements PoolOwner {
         left(admissions);
     }
 
-    /// One mail covers all queues that end together, and then names no wine.
+    /// One mail covers all waitlists that end together, and then names no wine.
     private WaitlistClosed closed(List<Admission> places, Instant now) {
         var first = places.getFirst();
         var release = releaseOf(first.itemKey());

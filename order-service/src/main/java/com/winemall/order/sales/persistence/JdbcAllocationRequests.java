@@ -32,7 +32,8 @@ class JdbcAllocationRequests implements AllocationRequests {
             from wish
             where sale_id = :release
             """;
-    private static final RowMapper<AllocationRequest> ROW = new SimplePropertyRowMapper<>(AllocationRequest.class);
+    private static final RowMapper<AllocationRequest> ROW =
+            new SimplePropertyRowMapper<>(AllocationRequest.class);
     private static final SqlTable<AllocationRequest> DECIDED =
             new SqlTable<>(
                     "wish",
@@ -107,7 +108,8 @@ class JdbcAllocationRequests implements AllocationRequests {
     }
 
     @Override
-    public List<AllocationRequest> page(SaleId release, @Nullable UUID after, long offset, int size) {
+    public List<AllocationRequest> page(
+            SaleId release, @Nullable UUID after, long offset, int size) {
         return ofPresentCustomers(
                         release,
                         """
@@ -154,7 +156,8 @@ class JdbcAllocationRequests implements AllocationRequests {
                 .list();
     }
 
-    /// Selects the wishes of a release without those of customers who have deleted their accounts.
+    /// Selects the requests of a release without those of customers who have deleted their
+    /// accounts.
     private JdbcClient.StatementSpec ofPresentCustomers(SaleId release, String conditions) {
         var customers =
                 jdbc.sql("select customer_id from wish where sale_id = :release")

@@ -3,16 +3,16 @@ package com.winemall.order.sales.persistence;
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTable.column;
 
-import com.winemall.order.orders.WireNames;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.SaleId;
 import com.winemall.order.orders.Buyers;
+import com.winemall.order.orders.WireNames;
 import com.winemall.order.orders.core.OrderStatus;
 import com.winemall.order.sales.Allocations;
-import com.winemall.order.sales.core.AllocationOrder;
 import com.winemall.order.sales.core.AllocationBalances;
 import com.winemall.order.sales.core.AllocationLogEntry;
+import com.winemall.order.sales.core.AllocationOrder;
 import com.winemall.order.sales.core.SaleEffects;
 import com.winemall.order.sales.core.Share;
 import com.winemall.starter.database.jdbc.SqlTable;

@@ -3,11 +3,11 @@ package com.winemall.order.sales.persistence;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.SaleId;
-import com.winemall.order.sales.core.BallotRecords;
 import com.winemall.order.sales.core.AllocationBalances;
+import com.winemall.order.sales.core.AllocationRequest;
+import com.winemall.order.sales.core.BallotRecords;
 import com.winemall.order.sales.core.SaleRecords;
 import com.winemall.order.sales.core.SaleStatus;
-import com.winemall.order.sales.core.AllocationRequest;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -24,7 +24,7 @@ record JdbcSaleRecords(
         BallotRecords ballot)
         implements SaleRecords {
 
-    /// The orders of the sale, with those that staff have granted for its wishes.
+    /// The orders of the sale, with those that staff have granted for its allocation requests.
     private static final String ORDERS =
             """
             from sale_order

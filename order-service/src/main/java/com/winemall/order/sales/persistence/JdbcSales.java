@@ -12,8 +12,8 @@ import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
 import com.winemall.order.sales.Sales;
-import com.winemall.order.sales.core.BallotTerms;
 import com.winemall.order.sales.core.AllocationBalances;
+import com.winemall.order.sales.core.BallotTerms;
 import com.winemall.order.sales.core.Leftover;
 import com.winemall.order.sales.core.Offer;
 import com.winemall.order.sales.core.Safeguards;
@@ -170,7 +170,10 @@ class JdbcSales implements Sales {
     private final JdbcBallots ballots;
 
     JdbcSales(
-            JdbcClient jdbc, JdbcAllocations allocations, JdbcAllocationRequests requests, JdbcBallots ballots) {
+            JdbcClient jdbc,
+            JdbcAllocations allocations,
+            JdbcAllocationRequests requests,
+            JdbcBallots ballots) {
         this.jdbc = jdbc;
         this.allocations = allocations;
         this.requests = requests;
@@ -403,7 +406,9 @@ class JdbcSales implements Sales {
         var targetRelease = row.getObject("transfer_to", UUID.class);
         return new Leftover(
                 Leftover.Destination.valueOf(row.getString("leftover")),
-                targetRelease == null ? null : new SaleId(row.getObject("transfer_offer", UUID.class)),
+                targetRelease == null
+                        ? null
+                        : new SaleId(row.getObject("transfer_offer", UUID.class)),
                 targetRelease == null ? null : new SaleId(targetRelease));
     }
 

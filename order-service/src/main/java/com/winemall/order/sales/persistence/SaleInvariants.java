@@ -115,7 +115,7 @@ class SaleInvariants {
                     on ordered.id = place.reference and ordered.sale_id = place.item_id
                 where not coalesce(
                           case coalesce(place.state, 'NONE')
-                              -- It grants a wish, or was refused when it should.
+                              -- It grants an allocation request, or was refused when it should.
                               when 'NONE' then is_ended and ordered.status <> 'TIMEOUT'
                                   or exists (select from wish where order_id = ordered.id)
                               when 'ADMITTED' then is_unpaid and ordered.status <> 'RESERVED'

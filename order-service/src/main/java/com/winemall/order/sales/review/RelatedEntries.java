@@ -51,8 +51,10 @@ class RelatedEntries {
             int member = relations.add(row.entrant());
             relations.note(member, MatchAttribute.MAILBOX, row.mailbox());
             for (var address : addresses.getOrDefault(row.entrant().id(), List.of())) {
-                relations.note(member, MatchAttribute.PHONE, MatchAttribute.phoneOf(ballot, address));
-                relations.note(member, MatchAttribute.ADDRESS, MatchAttribute.addressOf(ballot, address));
+                relations.note(
+                        member, MatchAttribute.PHONE, MatchAttribute.phoneOf(ballot, address));
+                relations.note(
+                        member, MatchAttribute.ADDRESS, MatchAttribute.addressOf(ballot, address));
             }
             for (var card : cards.getOrDefault(row.entrant().id(), List.of())) {
                 relations.note(member, MatchAttribute.CARD, card.hash());

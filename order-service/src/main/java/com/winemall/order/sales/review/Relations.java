@@ -55,7 +55,10 @@ final class Relations<T> {
                 var group =
                         groups.computeIfAbsent(
                                 root(member, parents),
-                                _ -> new Group<>(EnumSet.noneOf(MatchAttribute.class), new ArrayList<>()));
+                                _ ->
+                                        new Group<>(
+                                                EnumSet.noneOf(MatchAttribute.class),
+                                                new ArrayList<>()));
                 group.shared().addAll(shared);
                 group.members().add(members.get(member));
             }
@@ -63,7 +66,8 @@ final class Relations<T> {
         return List.copyOf(groups.values());
     }
 
-    private static List<MatchAttribute> sharedBy(int member, Map<MatchAttribute, boolean[]> sharing) {
+    private static List<MatchAttribute> sharedBy(
+            int member, Map<MatchAttribute, boolean[]> sharing) {
         return sharing.entrySet().stream()
                 .filter(it -> it.getValue()[member])
                 .map(Map.Entry::getKey)

@@ -123,7 +123,9 @@ class Reviews implements OrderBatchListener, PayerListener, RetentionPolicyProvi
                 .param("orders", texts(orders, Order::id))
                 .param("events", texts(orders, Order::saleId))
                 .param("customers", texts(orders, Order::customerId))
-                .param("phones", texts(orders, it -> MatchAttribute.phoneOf(eventOf(it), addressOf(it))))
+                .param(
+                        "phones",
+                        texts(orders, it -> MatchAttribute.phoneOf(eventOf(it), addressOf(it))))
                 .param(
                         "addresses",
                         texts(orders, it -> MatchAttribute.addressOf(eventOf(it), addressOf(it))))

@@ -4,14 +4,14 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.firstcome.batches.EntryApi.Decision;
 import com.winemall.order.sales.SaleChanges;
 import com.winemall.order.sales.Sales;
-import com.winemall.order.sales.core.AllocationOrder;
 import com.winemall.order.sales.core.AllocationBalances;
-import com.winemall.order.sales.core.LockedShare;
 import com.winemall.order.sales.core.AllocationLogEntry;
-import com.winemall.order.sales.core.Offer;
+import com.winemall.order.sales.core.AllocationOrder;
 import com.winemall.order.sales.core.AllocationOrderResult;
-import com.winemall.order.sales.core.SaleRefusal;
+import com.winemall.order.sales.core.LockedShare;
+import com.winemall.order.sales.core.Offer;
 import com.winemall.order.sales.core.Sale;
+import com.winemall.order.sales.core.SaleRefusal;
 import com.winemall.order.sales.entry.EnterSale;
 import com.winemall.order.sales.entry.TakeSharesHandler;
 import com.winemall.order.sales.web.EntryView.EntryItem;
@@ -121,12 +121,14 @@ class AllocationActions implements CustomerActions {
         var granted = own.last(caller.id(), it -> it.action() == AllocationLogEntry.Action.GRANTED);
         return new OwnRequest(
                 share == null ? 0 : share.requested(),
-                granted.isEmpty() ? null : own.ordered(caller.id(), AllocationLogEntry.Action.GRANTED),
+                granted.isEmpty()
+                        ? null
+                        : own.ordered(caller.id(), AllocationLogEntry.Action.GRANTED),
                 granted.map(AllocationOrder::orderId).orElse(null));
     }
 
-    /// A wish becomes an order without another request, so the customer has to pass the same checks
-    /// as for ordering.
+    /// An allocation request becomes an order without another request, so the customer has to pass
+    /// the same checks as for ordering.
     @Override
     public void request(Sale allocation, Caller caller, int quantity) {
         caller.requireConfirmedEmail();

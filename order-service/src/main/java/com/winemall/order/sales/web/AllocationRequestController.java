@@ -1,18 +1,15 @@
 package com.winemall.order.sales.web;
 
-import java.time.Instant;
 import com.winemall.contracts.CustomerId;
-import io.swagger.v3.oas.annotations.tags.Tag;
-import io.swagger.v3.oas.annotations.media.Schema;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.SaleId;
 import com.winemall.order.orders.OrderWatchers;
 import com.winemall.order.orders.web.NoStaffDecision;
+import com.winemall.order.sales.AllocationRequests;
 import com.winemall.order.sales.GrantRequestHandler;
 import com.winemall.order.sales.GrantRequestHandler.Outcome;
-import com.winemall.order.sales.AllocationRequests;
-import com.winemall.order.sales.core.SalePlan;
 import com.winemall.order.sales.core.AllocationRequest;
+import com.winemall.order.sales.core.SalePlan;
 import com.winemall.order.sales.web.CustomerActions.OwnRequest;
 import com.winemall.order.shop.DataLossGate;
 import com.winemall.order.shop.Holidays;
@@ -25,12 +22,15 @@ import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.StrictBody;
 import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +46,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Lets customers wish for more units of a sale. Staff can list the wishes of a release, and grant
+/// Lets customers request more units of a sale. Staff can list the requests of a release, and grant
 /// those that the release did not grant automatically.
 @RestController
 @RequestMapping("/api/events/{id}/wishes")
@@ -106,7 +106,7 @@ class AllocationRequestController {
     }
 
     @Operation(
-            summary = "Wish for more bottles",
+            summary = "Request for more bottles",
             description =
                     """
                     In a release, the customer needs an order of the event, and gets
@@ -175,7 +175,7 @@ class AllocationRequestController {
     }
 
     @Operation(
-            summary = "List the wishes for more bottles of a sale event",
+            summary = "List the requests for more bottles of a sale event",
             description =
                     """
                     The oldest open allocation request comes first. With several wines, the call is
@@ -195,7 +195,7 @@ class AllocationRequestController {
 
     /// Waits a few seconds for the saga, so that staff learn whether the units were still there.
     @Operation(
-            summary = "Grant a wish",
+            summary = "Grant a request",
             description =
                     """
                     The customer gets an order at the event's price, and has the `paymentWindow` to
@@ -231,18 +231,18 @@ class AllocationRequestController {
                     if (watch.await(DECISION_TIMEOUT, order).status().isEnded()) {
                         throw new ProblemException(
                                 SaleProblem.NOT_ENOUGH_STOCK,
-                                "The units are sold, or kept for the queue");
+                                "The units are sold, or kept for the backorders");
                     }
                     yield RequestView.of(request);
                 }
                 case Outcome.NotFound _ ->
                         throw new ProblemException(
                                 SaleProblem.WISH_NOT_FOUND,
-                                "The customer may have withdrawn the wish or left");
+                                "The customer may have withdrawn the request or left");
                 case Outcome.GrantedBefore(var before) ->
                         throw new ProblemException(
                                 SaleProblem.WISH_GRANTED,
-                                "The wish has the order " + before,
+                                "The request has the order " + before,
                                 Map.of("orderId", before));
                 case Outcome.TooMany(var requested) ->
                         throw ProblemException.invalid("quantity", "must be at most " + requested);
@@ -252,7 +252,7 @@ class AllocationRequestController {
                                 "Requests are granted from what the event has left");
                 case Outcome.SaleCancelled _ ->
                         throw new ProblemException(
-                                SaleProblem.WRONG_STATUS, "The event was called off");
+                                SaleProblem.WRONG_STATUS, "The event was cancelled");
                 case Outcome.Paused _ ->
                         throw new ProblemException(
                                 SaleProblem.CUSTOMER_OWES_PAYMENTS,
@@ -265,7 +265,7 @@ class AllocationRequestController {
         return known.item(known.release(id).id().value(), productId).id();
     }
 
-    /// Units that a customer wishes for, or that staff grant.
+    /// Units that a customer requests, or that staff grant.
     @Schema(name = "NewWish")
     record NewRequest(@NotNull @Min(1) @Max(SalePlan.PER_CUSTOMER_MAX) Integer quantity)
             implements StrictBody {}
@@ -282,7 +282,14 @@ class AllocationRequestController {
             @Nullable OrderId orderId) {
 
         static RequestView of(AllocationRequest it) {
-            return new RequestView(it.id(), it.eventId(), it.customerId(), it.quantity(), it.requestedAt(), it.granted(), it.orderId());
+            return new RequestView(
+                    it.id(),
+                    it.eventId(),
+                    it.customerId(),
+                    it.quantity(),
+                    it.requestedAt(),
+                    it.granted(),
+                    it.orderId());
         }
     }
 }

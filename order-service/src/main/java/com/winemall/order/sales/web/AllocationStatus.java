@@ -13,7 +13,8 @@ public enum AllocationStatus {
     SCHEDULED,
     /// The offers were sent.
     OPEN,
-    /// The time to decide is over. Free units go to wishes, until all orders are paid or ended.
+    /// The time to decide is over. Free units go to allocation requests, until all orders are paid
+    /// or ended.
     GRANTING,
     /// The remaining units are kept until staff decide about them.
     KEPT,

@@ -10,8 +10,8 @@ import com.winemall.order.sales.core.BallotEntry;
 import com.winemall.order.sales.core.BallotLot;
 import com.winemall.order.sales.core.BallotTerms;
 import com.winemall.order.sales.core.Offer;
-import com.winemall.order.sales.core.SaleRefusal;
 import com.winemall.order.sales.core.Sale;
+import com.winemall.order.sales.core.SaleRefusal;
 import com.winemall.order.sales.entry.EnterBallotHandler;
 import com.winemall.order.sales.entry.EnterSale;
 import com.winemall.order.sales.web.EntryView.EntryItem;
@@ -148,7 +148,7 @@ class BallotActions implements CustomerActions {
 
     @Override
     public void request(Sale ballot, Caller caller, int quantity) {
-        refuse(ballot, new SaleRefusal.WrongStatus("A ballot takes no wishes"));
+        refuse(ballot, new SaleRefusal.WrongStatus("A ballot takes no requests"));
     }
 
     @Override
@@ -166,7 +166,7 @@ class BallotActions implements CustomerActions {
             case SaleRefusal.Ended _ ->
                     new ProblemException(
                             SaleProblem.EVENT_CLOSED,
-                            "The time for entries has ended, or one of these wines was called off");
+                            "The time for entries has ended, or one of these wines was cancelled");
             case SaleRefusal.NoShare _ -> SaleEntries.ineligible();
             default -> views.problem(ballot, why);
         };

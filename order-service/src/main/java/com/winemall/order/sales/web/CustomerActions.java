@@ -1,10 +1,10 @@
 package com.winemall.order.sales.web;
 
-import io.swagger.v3.oas.annotations.media.Schema;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /// What a customer can ask of one sale. A release answers through its pool, an allocation through
@@ -27,7 +27,7 @@ interface CustomerActions {
 
     void withdrawRequest(Sale sale, Caller caller);
 
-    /// @param quantity 0 without a wish
+    /// @param quantity 0 without an allocation request
     /// @param orderId the last order that was placed for it
     @Schema(name = "OwnWish")
     record OwnRequest(int quantity, @Nullable Integer granted, @Nullable OrderId orderId) {}

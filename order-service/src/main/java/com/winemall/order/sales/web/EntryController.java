@@ -43,10 +43,7 @@ class EntryController {
     private final Idempotency idempotency;
 
     EntryController(
-            SaleEntries entries,
-            KnownSales known,
-            ActionsByKind actions,
-            Idempotency idempotency) {
+            SaleEntries entries, KnownSales known, ActionsByKind actions, Idempotency idempotency) {
         this.entries = entries;
         this.known = known;
         this.actions = actions;
@@ -166,9 +163,10 @@ class EntryController {
         return entries.answerAlone(id, entries.check(id, caller, body, key, ticket, null));
     }
 
-    /// Leaves the queue, the waiting room or the lottery, or declines the share of an allocation.
+    /// Leaves the waitlist, the waiting room or the lottery, or declines the share of an
+    /// allocation.
     @Operation(
-            summary = "Leave the queue, the waiting room or the lottery of a sale event",
+            summary = "Leave the waitlist, the waiting room or the lottery of a sale event",
             description =
                     """
                     With `productId`, the call concerns only that wine. The entry to a ballot can be

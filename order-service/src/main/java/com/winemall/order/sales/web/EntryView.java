@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param number of the admission, from 1
 /// @param receipt signed proof of the admission and its number
-/// @param position in the queue or the waiting room
+/// @param position on the waitlist or the waiting room
 /// @param ticket of the waiting room, for the next request
 /// @param retryAfter in seconds
 /// @param drawAt the time from which repeating the request returns the result of the lottery
@@ -40,7 +40,7 @@ record EntryView(
     ///
     /// @param quantity the admitted units, or those that a lot asks for; 0 while the customer only
     ///   waits
-    /// @param position in the queue of this wine
+    /// @param position on the waitlist of this wine
     /// @param place of the lot in a ballot's draw of this wine, from 1
     /// @param won the units that the lot has won in a ballot
     /// @param lost further units that it has won in the published result, and that the shop no
@@ -78,7 +78,7 @@ record EntryView(
 
     enum Outcome {
         ADMITTED,
-        /// The customer is in the queue, and waits for a unit to become free.
+        /// The customer is on the waitlist, and waits for a unit to become free.
         WAITING,
         /// The customer is in the waiting room, because too many entries arrived at once.
         QUEUED,

@@ -5,8 +5,8 @@ import com.winemall.firstcome.pool.AdmissionResult;
 import com.winemall.firstcome.pool.AdmissionStatus;
 import com.winemall.firstcome.pool.LeaveResult;
 import com.winemall.order.sales.AllocationRequests;
-import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.core.AllocationRequest;
+import com.winemall.order.sales.core.Sale;
 import com.winemall.starter.IdGenerator;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;
@@ -57,7 +57,7 @@ class ReleaseActions implements CustomerActions {
         };
     }
 
-    /// Leaves the queue, the waiting room or the lottery.
+    /// Leaves the waitlist, the waiting room or the lottery.
     @Override
     public void leave(Sale release, Caller caller) {
         requireLeft(admissions.leave(release.id().value(), caller.id().value()));
@@ -83,7 +83,8 @@ class ReleaseActions implements CustomerActions {
     @Override
     public OwnRequest requestOf(Sale release, Caller caller) {
         return requests.find(release.id(), caller.id())
-                .map(request -> new OwnRequest(request.quantity(), request.granted(), request.orderId()))
+                .map(request ->
+                        new OwnRequest(request.quantity(), request.granted(), request.orderId()))
                 .orElse(new OwnRequest(0, null, null));
     }
 
@@ -92,7 +93,7 @@ class ReleaseActions implements CustomerActions {
         if (!requests.canRequest(release.id(), caller.id())) {
             throw new ProblemException(
                     SaleProblem.ENTRY_NOT_FOUND,
-                    "Only customers who have an order of the event can wish for more");
+                    "Only customers who have an order of the event can request more");
         }
         if (!requests.put(
                 new AllocationRequest(
@@ -104,7 +105,7 @@ class ReleaseActions implements CustomerActions {
                         null,
                         null))) {
             throw new ProblemException(
-                    SaleProblem.WISH_GRANTED, "An event has one wish per customer");
+                    SaleProblem.WISH_GRANTED, "An event has one request per customer");
         }
     }
 

@@ -48,7 +48,7 @@ class SaleCancellationController {
 
     /// Responds as soon as the sale is closed. Its orders are cancelled afterwards.
     @Operation(
-            summary = "Call a sale event off, and refund its orders",
+            summary = "Cancel a sale event, and refund its orders",
             description =
                     """
                     The call works in any status, and can be repeated. The event is closed, and its
@@ -83,7 +83,7 @@ class SaleCancellationController {
     }
 
     @Operation(
-            summary = "Get the progress of calling a sale event off",
+            summary = "Get the progress of cancelling a sale event",
             description =
                     """
                     The answer is that of the `POST`, or `EVENT_NOT_FOUND` if the event was not
@@ -102,7 +102,7 @@ class SaleCancellationController {
         if (cancellation == null) {
             throw new ProblemException(
                     SaleProblem.EVENT_NOT_FOUND,
-                    "No event with the id %s was called off".formatted(id));
+                    "No event with the id %s was cancelled".formatted(id));
         }
         var orders = sales.orderCounts(items.stream().map(Sale::id).toList());
         return new SaleCancellationView(

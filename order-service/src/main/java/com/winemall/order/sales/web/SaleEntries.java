@@ -5,9 +5,9 @@ import com.winemall.firstcome.batches.BatchedEntry;
 import com.winemall.firstcome.batches.EntryApi;
 import com.winemall.firstcome.pool.AdmissionAttempt;
 import com.winemall.order.sales.StaffDecisions;
+import com.winemall.order.sales.core.Eligibility;
 import com.winemall.order.sales.core.Offer;
 import com.winemall.order.sales.core.SalePlan;
-import com.winemall.order.sales.core.Eligibility;
 import com.winemall.order.sales.entry.EnterReleaseHandler;
 import com.winemall.order.sales.entry.EnterSale;
 import com.winemall.order.sales.web.EntryController.NewEntry;
@@ -192,9 +192,11 @@ class SaleEntries implements EntryApi<EnterSale> {
                     new Decision.Answer(() -> {
                         throw ineligible();
                     });
-            case AdmissionAttempt.Again(var after, var waitsFor) -> new Decision.Again(after, waitsFor);
+            case AdmissionAttempt.Again(var after, var waitsFor) ->
+                    new Decision.Again(after, waitsFor);
             case AdmissionAttempt.Decided(var result) ->
-                    new Decision.Answer(() -> answers.of(entry.offer(), result, entry.eligibility()));
+                    new Decision.Answer(
+                            () -> answers.of(entry.offer(), result, entry.eligibility()));
         };
     }
 

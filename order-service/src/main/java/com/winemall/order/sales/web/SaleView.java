@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// @param kind absent for a release
 /// @param plan its price is null until it is known
 /// @param remaining units that a new customer can have, without those kept for later tiers
-/// @param waiting customers in the queue
+/// @param waiting customers on the waitlist
 /// @param unpaid units that become available again unless they are paid for; absent unless it is
 ///   open
 /// @param reason why it is paused or has not opened

@@ -6,10 +6,10 @@ import com.winemall.firstcome.upkeep.Pools;
 import com.winemall.order.sales.Allocations;
 import com.winemall.order.sales.RunSaleHandler.Outcome;
 import com.winemall.order.sales.core.AllocationOrder;
-import com.winemall.order.sales.core.Offer;
 import com.winemall.order.sales.core.AllocationOrderResult;
-import com.winemall.order.sales.core.SaleRefusal;
+import com.winemall.order.sales.core.Offer;
 import com.winemall.order.sales.core.Sale;
+import com.winemall.order.sales.core.SaleRefusal;
 import com.winemall.order.sales.core.SaleStatus;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.starter.web.CommonProblem;
@@ -149,7 +149,7 @@ public class SaleViews {
             }
             case SaleRefusal.HasCustomers _ ->
                     new ProblemException(
-                            SaleProblem.EVENT_HAS_CUSTOMERS, "Close it or call it off instead");
+                            SaleProblem.EVENT_HAS_CUSTOMERS, "Close it or cancel it instead");
             case SaleRefusal.StillOpen _ ->
                     new ProblemException(
                             SaleProblem.EVENT_STILL_OPEN, "Close it, and try again in a moment");

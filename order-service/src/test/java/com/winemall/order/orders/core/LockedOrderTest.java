@@ -112,7 +112,7 @@ class LockedOrderTest {
     }
 
     @Test
-    void a_queued_order_shows_each_new_position() {
+    void a_backorder_shows_each_new_position() {
         var it = anOrder();
 
         assertThat(it.after(awaiting(2, 7)).order.status()).isEqualTo(OrderStatus.BACKORDERED);
@@ -141,7 +141,8 @@ class LockedOrderTest {
 
     @Test
     void an_order_counts_as_refused_only_if_it_ended_by_itself_before_it_could_be_paid() {
-        assertThat(aGrantedRequest().after(canceled(2, CancelReason.STOCK_OUT)).order.wasRefused()).isTrue();
+        assertThat(aGrantedRequest().after(canceled(2, CancelReason.STOCK_OUT)).order.wasRefused())
+                .isTrue();
         assertThat(aGrantedRequest().accepted().cancelled().order.wasRefused()).isFalse();
         assertThat(aGrantedRequest().cancelled().order.wasRefused()).isFalse();
         assertThat(anOrder().order.wasRefused()).isFalse();
@@ -269,7 +270,7 @@ class LockedOrderTest {
     }
 
     @Test
-    void an_unanswered_order_is_published_again_and_less_often_while_it_is_queued() {
+    void an_unanswered_order_is_published_again_and_less_often_while_it_is_backordered() {
         var it = anOrder();
         var first = placed(it);
 
@@ -299,7 +300,8 @@ class LockedOrderTest {
     @Test
     void an_order_keeps_the_first_terms_that_its_customer_accepted() {
         var stored =
-                aGrantedRequest().accepted()
+                aGrantedRequest()
+                        .accepted()
                         .then(it -> {
                             it.acceptTerms("2026-01");
                             it.acceptTerms("2026-02");
@@ -318,7 +320,12 @@ class LockedOrderTest {
                         ID,
                         CUSTOMER,
                         List.of(LineItem.agreed(ALMAVIVA, 2, 30_000)),
-                        new Placement.Terms(OrderOrigin.ALLOCATION_REQUEST, WhenOutOfStock.CANCEL, null, null, 0),
+                        new Placement.Terms(
+                                OrderOrigin.ALLOCATION_REQUEST,
+                                WhenOutOfStock.CANCEL,
+                                null,
+                                null,
+                                0),
                         TIMES,
                         NOON));
     }

@@ -61,7 +61,7 @@ class PaymentExtensionIT {
     }
 
     @Test
-    void a_queue_behind_the_wine_leaves_the_deadline_as_it_is() {
+    void backorders_for_the_wine_leave_the_deadline_as_it_is() {
         var order = shop.accepted();
         var before = shop.get(order).time("paymentDueAt");
         var answer = extend(order);

@@ -19,7 +19,7 @@ class AllocationBalancesTest {
             List.of(request(KIM, 0, 6), request(LEE, 1, 1), request(PARK, 2, 2));
 
     @Test
-    void wishes_get_one_unit_each_in_turn_in_the_order_of_the_list() {
+    void requests_get_one_unit_each_in_turn_in_the_order_of_the_list() {
         var holdings = new AllocationBalances(REQUESTS, List.of());
 
         assertThat(holdings.deal(2)).containsExactly(entry(KIM, 1), entry(LEE, 1));
@@ -29,7 +29,8 @@ class AllocationBalancesTest {
 
     @Test
     void a_unit_that_comes_back_goes_to_whose_turn_it_is() {
-        var holdings = new AllocationBalances(REQUESTS, List.of(granted(KIM, AllocationOrder.State.PAID)));
+        var holdings =
+                new AllocationBalances(REQUESTS, List.of(granted(KIM, AllocationOrder.State.PAID)));
 
         assertThat(holdings.deal(2)).containsExactly(entry(LEE, 1), entry(PARK, 1));
     }
@@ -41,7 +42,8 @@ class AllocationBalancesTest {
                         request(KIM, 0, 6),
                         new Share(LEE, 1, 0, 1, false, false, true),
                         request(PARK, 2, 2));
-        var holdings = new AllocationBalances(shares, List.of(granted(KIM, AllocationOrder.State.ENDED)));
+        var holdings =
+                new AllocationBalances(shares, List.of(granted(KIM, AllocationOrder.State.ENDED)));
 
         assertThat(holdings.deal(5)).containsExactly(entry(PARK, 2));
     }
@@ -51,9 +53,17 @@ class AllocationBalancesTest {
     }
 
     @Test
-    void units_that_a_customer_gave_back_go_to_the_other_wishes() {
+    void units_that_a_customer_gave_back_go_to_the_other_requests() {
         var order = new OrderId(UUID.randomUUID());
-        var reduced = new AllocationOrder(AllocationLogEntry.Action.GRANTED, KIM, order, 3, 1, null, AllocationOrder.State.PAID);
+        var reduced =
+                new AllocationOrder(
+                        AllocationLogEntry.Action.GRANTED,
+                        KIM,
+                        order,
+                        3,
+                        1,
+                        null,
+                        AllocationOrder.State.PAID);
         var holdings = new AllocationBalances(REQUESTS, List.of(reduced));
 
         assertThat(holdings.units(AllocationOrder::hasUnits)).isOne();

@@ -49,7 +49,9 @@ class AllocationRulesTest {
         early.list(Map.of(KIM, 2));
 
         assertThat(early.notices).isEmpty();
-        assertThat(early.<AllocationOrderResult>changeShare(KIM, it -> it.take(Map.of(StoredSale.ID, 1), null)))
+        assertThat(
+                        early.<AllocationOrderResult>changeShare(
+                                KIM, it -> it.take(Map.of(StoredSale.ID, 1), null)))
                 .isEqualTo(new AllocationOrderResult.Refused(new SaleRefusal.NotOpen(NOON)));
         assertThat(early.whenDue().notices)
                 .containsExactly(
@@ -187,7 +189,10 @@ class AllocationRulesTest {
         stored.list(Map.of());
 
         assertThat(stored.log)
-                .extracting(AllocationLogEntry::action, AllocationLogEntry::customerId, AllocationLogEntry::quantity)
+                .extracting(
+                        AllocationLogEntry::action,
+                        AllocationLogEntry::customerId,
+                        AllocationLogEntry::quantity)
                 .containsExactly(
                         tuple(Action.DECLINED, LEE, 3),
                         tuple(Action.REMINDED, KIM, 2),
@@ -208,7 +213,7 @@ class AllocationRulesTest {
     }
 
     @Test
-    void after_the_end_a_customer_can_only_withdraw_a_wish() {
+    void after_the_end_a_customer_can_only_withdraw_a_request() {
         stored.list(Map.of(KIM, 2));
         stored.changeShare(KIM, it -> it.request(StoredSale.ID, 1));
         stored.at(END);
@@ -245,28 +250,34 @@ class AllocationRulesTest {
 
         assertThat(early.<Optional<SaleRefusal>>change(it -> it.planning().replan(plan(3))))
                 .contains(new SaleRefusal.TooFewUnits(4, 3));
-        assertThat(early.<Optional<SaleRefusal>>change(it -> it.planning().replan(plan(4)))).isEmpty();
+        assertThat(early.<Optional<SaleRefusal>>change(it -> it.planning().replan(plan(4))))
+                .isEmpty();
     }
 
     @Test
     void a_share_is_taken_in_parts_and_again_when_its_order_has_ended() {
         stored.list(Map.of(KIM, 3));
         assertThat(take(KIM, 4))
-                .isEqualTo(new AllocationOrderResult.Refused(new SaleRefusal.MoreThanTheShare(StoredSale.WINE, 3)));
+                .isEqualTo(
+                        new AllocationOrderResult.Refused(
+                                new SaleRefusal.MoreThanTheShare(StoredSale.WINE, 3)));
         take(KIM, 2);
         var first = stored.orders.getLast();
 
         assertThat(first.origin()).isEqualTo(OrderOrigin.SHARE);
         assertThat(take(KIM, 1))
-                .isEqualTo(new AllocationOrderResult.Refused(new SaleRefusal.TakenBefore(first.id())));
+                .isEqualTo(
+                        new AllocationOrderResult.Refused(new SaleRefusal.TakenBefore(first.id())));
         stored.states.put(first.id(), AllocationOrder.State.ENDING);
-        assertThat(take(KIM, 2)).isEqualTo(new AllocationOrderResult.Refused(new SaleRefusal.NotBackYet()));
+        assertThat(take(KIM, 2))
+                .isEqualTo(new AllocationOrderResult.Refused(new SaleRefusal.NotBackYet()));
         stored.states.put(first.id(), AllocationOrder.State.ENDED);
         assertThat(take(KIM, 3)).isInstanceOf(AllocationOrderResult.Placed.class);
         stored.states.put(stored.orders.getLast().id(), AllocationOrder.State.PAID);
         assertThat(take(KIM, 1))
                 .isEqualTo(
-                        new AllocationOrderResult.Refused(new SaleRefusal.TakenBefore(stored.orders.getLast().id())));
+                        new AllocationOrderResult.Refused(
+                                new SaleRefusal.TakenBefore(stored.orders.getLast().id())));
     }
 
     @Test
@@ -274,9 +285,13 @@ class AllocationRulesTest {
         stored.list(Map.of(KIM, 3));
         var first = stored.changeShare(KIM, it -> it.take(Map.of(StoredSale.ID, 2), "key"));
 
-        assertThat(stored.<AllocationOrderResult>changeShare(KIM, it -> it.take(Map.of(StoredSale.ID, 2), "key")))
+        assertThat(
+                        stored.<AllocationOrderResult>changeShare(
+                                KIM, it -> it.take(Map.of(StoredSale.ID, 2), "key")))
                 .isEqualTo(first);
-        assertThat(stored.<AllocationOrderResult>changeShare(KIM, it -> it.take(Map.of(StoredSale.ID, 1), "key")))
+        assertThat(
+                        stored.<AllocationOrderResult>changeShare(
+                                KIM, it -> it.take(Map.of(StoredSale.ID, 1), "key")))
                 .isEqualTo(new AllocationOrderResult.Refused(new SaleRefusal.KeyReused()));
         assertThat(stored.orders).hasSize(1);
     }
@@ -292,7 +307,8 @@ class AllocationRulesTest {
 
         assertThat(stored.notices).hasExactlyElementsOfTypes(AllocationOffered.class);
         assertThat(stored.log).filteredOn(it -> it.action() == Action.UNLISTED).hasSize(1);
-        assertThat(take(KIM, 1)).isEqualTo(new AllocationOrderResult.Refused(new SaleRefusal.NoShare()));
+        assertThat(take(KIM, 1))
+                .isEqualTo(new AllocationOrderResult.Refused(new SaleRefusal.NoShare()));
         assertThat(request(KIM, 1)).contains(new SaleRefusal.NoShare());
         assertThat(stored.ended().orders).hasSize(1);
     }
@@ -368,12 +384,13 @@ class AllocationRulesTest {
     }
 
     @Test
-    void units_that_were_asked_for_before_the_end_go_to_the_wishes() {
+    void units_that_were_asked_for_before_the_end_go_to_the_requests() {
         stored.list(Map.of(KIM, 1));
         request(KIM, 9);
         stored.then(it -> it.planning().replan(plan(8))).ended();
 
-        assertThat(take(KIM, 1)).isEqualTo(new AllocationOrderResult.Refused(new SaleRefusal.Ended(NOON)));
+        assertThat(take(KIM, 1))
+                .isEqualTo(new AllocationOrderResult.Refused(new SaleRefusal.Ended(NOON)));
         assertThat(stored.orders).isEmpty();
 
         assertThat(stored.allotted().orders)
@@ -383,7 +400,7 @@ class AllocationRulesTest {
     }
 
     @Test
-    void a_customer_whose_wish_got_nothing_is_told() {
+    void a_customer_whose_request_got_nothing_is_told() {
         stored.list(Map.of(KIM, 5, LEE, 0));
         take(KIM, 5);
         stored.states.put(stored.orders.getLast().id(), AllocationOrder.State.PAID);
@@ -466,7 +483,9 @@ class AllocationRulesTest {
         stored.states.put(stored.orders.getFirst().id(), AllocationOrder.State.WRITTEN_OFF);
 
         assertThat(take(KIM, 3))
-                .isEqualTo(new AllocationOrderResult.Refused(new SaleRefusal.MoreThanTheShare(StoredSale.WINE, 2)));
+                .isEqualTo(
+                        new AllocationOrderResult.Refused(
+                                new SaleRefusal.MoreThanTheShare(StoredSale.WINE, 2)));
         assertThat(stored.ended().sale.status()).isEqualTo(SaleStatus.RETURNING);
     }
 

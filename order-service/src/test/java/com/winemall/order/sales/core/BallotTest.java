@@ -245,7 +245,7 @@ class BallotTest {
     }
 
     @Test
-    void the_outcomes_have_the_bottles_that_are_lost_or_called_off_after_the_closing() {
+    void the_outcomes_have_the_bottles_that_are_lost_or_cancelled_after_the_closing() {
         open(6);
         enter(0, false, 1);
         enter(1, true, 3);
@@ -540,7 +540,7 @@ class BallotTest {
     }
 
     @Test
-    void a_wine_that_is_called_off_after_the_closing_is_drawn_but_not_sold() {
+    void a_wine_that_is_cancelled_after_the_closing_is_drawn_but_not_sold() {
         open(3, 1);
         enter(0, false, 2, 1);
         enter(1, false, 1, 0);

@@ -134,7 +134,8 @@ class LockedSaleTest {
     void an_open_sale_grows_when_product_service_has_the_units(SaleKind kind) {
         var stored = open(kind);
 
-        assertThat(stored.<Optional<SaleRefusal>>change(it -> it.planning().replan(plan(8)))).isEmpty();
+        assertThat(stored.<Optional<SaleRefusal>>change(it -> it.planning().replan(plan(8))))
+                .isEmpty();
         assertThat(stored.sale.plan().quantity()).isEqualTo(5);
         assertThat(stored.sale.awaitsUnits()).isTrue();
         var asked = stored.last(AllotStock.class);
@@ -317,7 +318,8 @@ class LockedSaleTest {
         assertThat(stored.<Optional<SaleRefusal>>change(it -> it.cancelling().delete(STAFF)))
                 .contains(new SaleRefusal.IsTargetRelease());
         stored.isTargetRelease = false;
-        assertThat(stored.<Optional<SaleRefusal>>change(it -> it.cancelling().delete(STAFF))).isEmpty();
+        assertThat(stored.<Optional<SaleRefusal>>change(it -> it.cancelling().delete(STAFF)))
+                .isEmpty();
 
         assertThat(stored.sale.deletedAt()).isEqualTo(stored.now);
         assertThat(stored.sale.status()).isEqualTo(SaleStatus.RETURNING);

@@ -70,7 +70,7 @@ class OfferRulesTest {
     }
 
     @Test
-    void a_wine_that_was_called_off_follows_the_times_of_the_others() {
+    void a_wine_that_was_cancelled_follows_the_times_of_the_others() {
         open(SaleKind.ALLOCATION);
 
         offer.rules().cancel(ID, "Corked.");
@@ -101,7 +101,7 @@ class OfferRulesTest {
     }
 
     @Test
-    void a_customer_of_two_wines_is_told_once_that_the_offer_is_called_off() {
+    void a_customer_of_two_wines_is_told_once_that_the_offer_is_cancelled() {
         open(SaleKind.ALLOCATION);
         stored.participants.add(KIM);
 
@@ -162,7 +162,8 @@ class OfferRulesTest {
     @Test
     void a_stranger_learns_of_having_no_share_only_after_the_offers_or_the_end() {
         plan(SaleKind.ALLOCATION, RED, WHITE);
-        assertThat(offer.current().refusalWithoutShare(NOON)).isEqualTo(new SaleRefusal.NotOpen(NOON));
+        assertThat(offer.current().refusalWithoutShare(NOON))
+                .isEqualTo(new SaleRefusal.NotOpen(NOON));
         assertThat(offer.current().refusalWithoutShare(END)).isEqualTo(new SaleRefusal.NoShare());
 
         var open = new Offer(List.of(StoredSale.open(SaleKind.ALLOCATION).sale));
@@ -185,7 +186,8 @@ class OfferRulesTest {
         open(SaleKind.RELEASE);
         stored.takenFromPool = 4;
 
-        assertThat(replan(RED, WHITE.withQuantity(3))).contains(new SaleRefusal.LessThanPromised(4));
+        assertThat(replan(RED, WHITE.withQuantity(3)))
+                .contains(new SaleRefusal.LessThanPromised(4));
         assertThat(replan(RED.withQuantity(9), WHITE.pricedAt(1)))
                 .containsInstanceOf(SaleRefusal.WrongStatus.class);
         assertThat(offer.first().growsTo).isNull();

@@ -60,7 +60,8 @@ class ReleaseRulesTest {
                 .containsInstanceOf(SaleRefusal.AgainstEntrants.class);
 
         stored.hasWaitingCustomers = false;
-        assertThat(stored.<Optional<SaleRefusal>>change(it -> it.planning().replan(smaller))).isEmpty();
+        assertThat(stored.<Optional<SaleRefusal>>change(it -> it.planning().replan(smaller)))
+                .isEmpty();
         assertThat(stored.<Optional<SaleRefusal>>change(it -> it.offer.rules().close())).isEmpty();
     }
 
@@ -155,7 +156,7 @@ class ReleaseRulesTest {
     }
 
     @Test
-    void the_oldest_wishes_get_one_unit_each_in_turn_within_their_limits() {
+    void the_oldest_requests_get_one_unit_each_in_turn_within_their_limits() {
         var stored = open(RELEASE);
         stored.openRequests.addAll(List.of(request(KIM, 9), request(LEE, 1)));
         stored.unitsLeft = new SaleRecords.UnitsLeft(5, false);
@@ -165,14 +166,18 @@ class ReleaseRulesTest {
 
         assertThat(stored.orders)
                 .extracting(Order::customerId, Order::units, Order::origin)
-                .containsExactly(tuple(KIM, 3, OrderOrigin.ALLOCATION_REQUEST), tuple(LEE, 1, OrderOrigin.ALLOCATION_REQUEST));
-        assertThat(stored.decidedRequests).extracting(AllocationRequest::granted).containsExactly(3, 1);
+                .containsExactly(
+                        tuple(KIM, 3, OrderOrigin.ALLOCATION_REQUEST),
+                        tuple(LEE, 1, OrderOrigin.ALLOCATION_REQUEST));
+        assertThat(stored.decidedRequests)
+                .extracting(AllocationRequest::granted)
+                .containsExactly(3, 1);
         assertThat(stored.sale.status()).isEqualTo(SaleStatus.SETTLED);
         assertThat(stored.whenDue().sale.status()).isEqualTo(SaleStatus.RETURNING);
     }
 
     @Test
-    void a_wish_of_a_customer_who_may_not_order_has_had_its_turn() {
+    void a_request_of_a_customer_who_may_not_order_has_had_its_turn() {
         var stored = open(RELEASE);
         stored.openRequests.add(request(KIM, 2));
         stored.unitsLeft = new SaleRecords.UnitsLeft(5, false);
@@ -185,7 +190,7 @@ class ReleaseRulesTest {
     }
 
     @Test
-    void open_wishes_wait_for_units_only_while_some_may_come_back() {
+    void open_requests_wait_for_units_only_while_some_may_come_back() {
         var stored = open(RELEASE);
         stored.openRequests.add(request(KIM, 2));
         stored.unitsLeft = new SaleRecords.UnitsLeft(0, true);

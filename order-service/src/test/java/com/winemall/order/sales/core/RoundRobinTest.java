@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 class RoundRobinTest {
 
     @Test
-    void each_wish_gets_a_unit_before_any_gets_another() {
+    void each_request_gets_a_unit_before_any_gets_another() {
         int[] requested = {999, 1, 0, 3};
 
         assertThat(RoundRobin.deal(requested, 2)).containsExactly(1, 1, 0, 0);

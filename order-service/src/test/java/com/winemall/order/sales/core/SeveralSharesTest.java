@@ -84,7 +84,9 @@ class SeveralSharesTest {
         allot(RED);
 
         assertThat(early)
-                .isEqualTo(new AllocationOrderResult.Refused(new SaleRefusal.MoreThanTheShare(wine(RED), 0)));
+                .isEqualTo(
+                        new AllocationOrderResult.Refused(
+                                new SaleRefusal.MoreThanTheShare(wine(RED), 0)));
         assertThat(red.notices)
                 .map(it -> ((AllocationOffered) it).shares().size())
                 .containsExactly(1, 1, 2, 2);
@@ -110,13 +112,15 @@ class SeveralSharesTest {
     void the_minimum_yields_to_a_small_share_and_to_a_wine_that_was_called_off() {
         open();
         assertThat(take(KIM, Map.of(WHITE, 2)))
-                .isEqualTo(new AllocationOrderResult.Refused(new SaleRefusal.FewerThanTheMinimum(3)));
+                .isEqualTo(
+                        new AllocationOrderResult.Refused(new SaleRefusal.FewerThanTheMinimum(3)));
         assertThat(take(LEE, Map.of(WHITE, 1))).isInstanceOf(AllocationOrderResult.Placed.class);
 
         change(offer -> offer.rules().cancel(RED, "Corked."));
 
         assertThat(take(KIM, Map.of(WHITE, 1)))
-                .isEqualTo(new AllocationOrderResult.Refused(new SaleRefusal.FewerThanTheMinimum(2)));
+                .isEqualTo(
+                        new AllocationOrderResult.Refused(new SaleRefusal.FewerThanTheMinimum(2)));
         assertThat(take(KIM, Map.of(WHITE, 2))).isInstanceOf(AllocationOrderResult.Placed.class);
     }
 
@@ -125,11 +129,14 @@ class SeveralSharesTest {
         open();
         take(KIM, Map.of(RED, 1, WHITE, 2));
         List.of(red, white)
-                .forEach(it -> it.states.put(red.orders.getFirst().id(), AllocationOrder.State.PAID));
+                .forEach(it ->
+                        it.states.put(red.orders.getFirst().id(), AllocationOrder.State.PAID));
 
         AllocationOrderResult second = changeShare(KIM, it -> it.take(Map.of(RED, 1), "second"));
 
-        assertThat(second).isEqualTo(new AllocationOrderResult.Refused(new SaleRefusal.FewerThanTheMinimum(3)));
+        assertThat(second)
+                .isEqualTo(
+                        new AllocationOrderResult.Refused(new SaleRefusal.FewerThanTheMinimum(3)));
     }
 
     @Test

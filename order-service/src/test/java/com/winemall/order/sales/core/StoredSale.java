@@ -222,7 +222,8 @@ final class StoredSale implements SaleRecords, ReleasePools {
     Optional<SaleRefusal> list(Map<CustomerId, Integer> rows) {
         var list = new NewAllocationList(new TreeMap<>());
         rows.forEach((customer, units) -> list.rows().put(customer, List.of(units)));
-        return change(it -> list.applyTo(it.offer, STAFF)).map(NewAllocationList.RefusedColumn::why);
+        return change(it -> list.applyTo(it.offer, STAFF))
+                .map(NewAllocationList.RefusedColumn::why);
     }
 
     StoredSale then(Consumer<LockedSale> rule) {
@@ -275,7 +276,8 @@ final class StoredSale implements SaleRecords, ReleasePools {
         shares.keySet().removeAll(effects.unlisted());
         cancellable.removeAll(effects.cancelledOrders());
         decidedRequests.addAll(effects.requests());
-        effects.requests().forEach(request -> openRequests.removeIf(it -> it.id().equals(request.id())));
+        effects.requests()
+                .forEach(request -> openRequests.removeIf(it -> it.id().equals(request.id())));
     }
 
     @Override
@@ -302,7 +304,8 @@ final class StoredSale implements SaleRecords, ReleasePools {
                                 entry.quantity(),
                                 entry.quantity(),
                                 entry.requestKey(),
-                                states.getOrDefault(entry.orderId(), AllocationOrder.State.UNPAID)));
+                                states.getOrDefault(
+                                        entry.orderId(), AllocationOrder.State.UNPAID)));
             }
         }
         return new AllocationBalances(

@@ -27,7 +27,8 @@ class TierScheduleTest {
                                 new Tier(null, later, null, 1, null))
                         .waves();
         var inClub = new Eligibility(Grade.STANDARD, Set.of(club));
-        var inOtherGroup = new Eligibility(Grade.VIP, Set.of(new CustomerGroupId(UUID.randomUUID())));
+        var inOtherGroup =
+                new Eligibility(Grade.VIP, Set.of(new CustomerGroupId(UUID.randomUUID())));
 
         assertThat(waves.opensTo(inClub)).isEqualTo(NOON);
         assertThat(waves.perCustomer(inClub)).isEqualTo(3);

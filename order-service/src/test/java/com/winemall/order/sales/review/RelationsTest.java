@@ -22,7 +22,8 @@ class RelationsTest {
         assertThat(relations.groups(_ -> false))
                 .containsExactly(
                         new Relations.Group<>(
-                                Set.of(MatchAttribute.PHONE, MatchAttribute.CARD), List.of("Kim", "Lee", "Park")));
+                                Set.of(MatchAttribute.PHONE, MatchAttribute.CARD),
+                                List.of("Kim", "Lee", "Park")));
     }
 
     @Test

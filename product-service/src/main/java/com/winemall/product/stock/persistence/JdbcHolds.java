@@ -22,7 +22,7 @@ import org.springframework.stereotype.Repository;
 @Repository
 class JdbcHolds {
 
-    /// Queued orders that one transaction can serve; the sweeper serves the rest.
+    /// Backorders that one transaction can serve; the sweeper serves the rest.
     private static final int FIRST_BACKORDERS_MAX = 200;
 
     private final JdbcClient jdbc;
@@ -49,7 +49,7 @@ class JdbcHolds {
                 .list();
     }
 
-    /// The first orders in the queue of each of these products.
+    /// The first backorders of each of these products.
     Map<ProductId, List<Hold>> firstBackorders(List<Stock> stocks) {
         return jdbc
                 .sql(

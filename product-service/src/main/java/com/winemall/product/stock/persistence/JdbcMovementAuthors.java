@@ -1,8 +1,8 @@
 package com.winemall.product.stock.persistence;
 
 import com.winemall.contracts.ProductId;
-import com.winemall.product.stock.StockMovement;
 import com.winemall.product.stock.MovementAuthors;
+import com.winemall.product.stock.StockMovement;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 

@@ -11,10 +11,10 @@ import com.winemall.contracts.SaleId;
 import com.winemall.product.TitleColumns;
 import com.winemall.product.stock.Deficit;
 import com.winemall.product.stock.Hold;
-import com.winemall.product.stock.StockMovement;
 import com.winemall.product.stock.ReorderPolicy;
 import com.winemall.product.stock.Stock;
 import com.winemall.product.stock.StockBatch;
+import com.winemall.product.stock.StockMovement;
 import com.winemall.product.stock.Stocks;
 import com.winemall.product.stock.Stocks.Holds;
 import java.sql.ResultSet;
@@ -79,8 +79,8 @@ class JdbcStocks implements Stocks {
         var backordered = stocks.stream().filter(stock -> stock.waiting() > 0).toList();
         if (!backordered.isEmpty()) {
             var heads = holds.firstBackorders(backordered);
-            backordered.forEach(
-                    stock -> stock.loadBackorders(heads.getOrDefault(stock.productId(), List.of())));
+            backordered.forEach(stock ->
+                    stock.loadBackorders(heads.getOrDefault(stock.productId(), List.of())));
         }
 
         Set<SaleId> concerned = new HashSet<>(sales);
@@ -243,7 +243,7 @@ class JdbcStocks implements Stocks {
                                                where h.product_id = s.product_id
                                                  and h.state = 'WAITING'
                                                  and h.wait_until <= :now)))
-                        -- Random, so that queues that cannot be served yet do not block the others.
+                        -- Random, so that backorder queues that cannot be served yet do not block the others.
                         order by random()
                         limit :max
                         """)

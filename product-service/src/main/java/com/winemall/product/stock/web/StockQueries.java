@@ -34,7 +34,7 @@ class StockQueries {
                                sales.allotted,
                                case
                                    when not s.for_sale then 0
-                                   -- Units of expired holds are the queue's.
+                                   -- Units of expired holds belong to the backorders.
                                    when s.waiting > 0 then least(s.open_units, s.on_hand - s.held)
                                    else s.on_hand - holds.live - sales.allotted
                                end as available,

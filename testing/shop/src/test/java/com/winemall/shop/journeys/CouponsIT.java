@@ -72,7 +72,7 @@ class CouponsIT extends Journey {
     }
 
     @Test
-    void of_30_customers_in_a_rush_10_get_a_coupon_and_the_first_in_the_queue_gets_the_next() {
+    void of_30_customers_in_a_rush_10_get_a_coupon_and_the_first_on_the_waitlist_gets_the_next() {
         var campaign = merchant.startCampaign(10, DISCOUNT, Map.of());
         var crowd = shop.newShoppers(30);
 

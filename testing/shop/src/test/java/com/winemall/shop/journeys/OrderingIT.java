@@ -106,9 +106,10 @@ class OrderingIT extends Journey {
     }
 
     @Test
-    void bottles_that_come_in_go_to_the_queue_in_its_order() {
+    void bottles_that_come_in_go_to_the_backorders_in_their_order() {
         var wine = merchant.addWine(0);
-        var backorders = shop.newShoppers(3).stream().map(shopper -> shopper.backorder(wine)).toList();
+        var backorders =
+                shop.newShoppers(3).stream().map(shopper -> shopper.backorder(wine)).toList();
 
         merchant.receive(wine, 2);
         backorders.get(0).awaitStatus("NOTPAYED");

@@ -43,7 +43,7 @@ class SalesIT extends Journey {
     }
 
     @Test
-    void the_bottle_of_a_winner_who_does_not_pay_goes_to_the_first_in_the_queue() {
+    void the_bottle_of_a_winner_who_does_not_pay_goes_to_the_first_on_the_waitlist() {
         var release = merchant.openSale(merchant.addWine(1), 1, Map.of("waitingLine", true));
         var shoppers = shop.newShoppers(3);
         var entries = shoppers.stream().map(shopper -> shopper.enter(release)).toList();
@@ -74,7 +74,7 @@ class SalesIT extends Journey {
     }
 
     @Test
-    void a_release_that_is_called_off_refunds_its_winners_and_tells_them_why() {
+    void a_release_that_is_cancelled_refunds_its_winners_and_tells_them_why() {
         var wine = merchant.addWine(6);
         var release = merchant.openSale(wine, 6, Map.of());
         var winner = shop.newShopper();

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
-@DisplayName("Replenishing from the factory")
+@DisplayName("Replenishing from the supplier")
 class SupplierIT extends Journey {
 
     private static final int REORDERED = 6;
@@ -21,7 +21,7 @@ class SupplierIT extends Journey {
     private final String stockManager = "cellar-" + UUID.randomUUID() + "@example.com";
 
     @Test
-    void the_factory_fails_twice_and_its_delivery_then_serves_the_queue() {
+    void the_supplier_fails_twice_and_its_delivery_then_fills_the_backorders() {
         tellSupplier("/behaviour", Map.of("failNext", 2));
         tellSupplier("/production", Map.of("time", "PT1H"));
         var wine = sellOut();
@@ -35,7 +35,7 @@ class SupplierIT extends Journey {
     }
 
     @Test
-    void the_stock_manager_gets_a_mail_when_the_factory_stays_down() {
+    void the_stock_manager_gets_a_mail_when_the_supplier_stays_down() {
         tellSupplier("/behaviour", Map.of("down", true));
         var wine = sellOut();
 
@@ -62,7 +62,7 @@ class SupplierIT extends Journey {
         return wine;
     }
 
-    /// Lets time pass until the request to the factory has this status, and returns the request.
+    /// Lets time pass until the request to the supplier has this status, and returns the request.
     private JsonNode retryUntil(String status, Wine wine) {
         return eventually()
                 .until(

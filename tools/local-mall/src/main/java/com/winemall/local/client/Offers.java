@@ -51,7 +51,7 @@ public final class Offers {
         return create("/api/products", wine);
     }
 
-    /// Opens a sale event without a queue.
+    /// Opens a sale event without a waitlist.
     ///
     /// @param units allotted to it
     /// @return its id

@@ -128,8 +128,8 @@ public final class DemoCommand implements Callable<Integer> {
 
     @Command(
             description =
-                    "An advertised wine sells out: ads stop, the factory is asked once, fails,"
-                            + " delivers in parts and twice, the queue is served, and ads go on.")
+                    "An advertised wine sells out: ads stop, the supplier is asked once, fails,"
+                            + " delivers in parts and twice, the backorders are filled, and ads go on.")
     int shelf() throws InterruptedException {
         var context = Context.current();
         return verdict(new ReplenishmentDemo(context.mall(), context.adminToken(), out()).run());
@@ -138,7 +138,7 @@ public final class DemoCommand implements Callable<Integer> {
     @Command(
             description =
                     "5,000 customers enter a sale event of 100 bottles in the same second, each"
-                            + " twice; half of the admitted pay, and the queue gets the rest, in"
+                            + " twice; half of the admitted pay, and the waitlist gets the rest, in"
                             + " order.")
     int rush() throws InterruptedException {
         var context = Context.current();
@@ -154,7 +154,7 @@ public final class DemoCommand implements Callable<Integer> {
     @Command(
             description =
                     "3,000 customers claim one of 500 coupons in the same second, each twice; then"
-                            + " 200 are added and 100 returned: the queue gets them, in order.")
+                            + " 200 are added and 100 returned: the waitlist gets them, in order.")
     int coupons() throws InterruptedException {
         var context = Context.current();
         return verdict(new CouponDemo(context.mall(), context.adminToken(), out()).run());
@@ -181,7 +181,7 @@ public final class DemoCommand implements Callable<Integer> {
     @Command(
             description =
                     "500 customers are offered 300 bottles; some take them, some sleep or leave,"
-                            + " order-service is killed, and the wishes get the rest, in order.")
+                            + " order-service is killed, and the requests get the rest, in order.")
     int allocation() throws InterruptedException {
         var context = Context.current();
         return verdict(

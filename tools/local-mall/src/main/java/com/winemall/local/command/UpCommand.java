@@ -39,7 +39,8 @@ public final class UpCommand implements Runnable {
 
     @Option(
             names = "--reservation-window",
-            description = "The payment window of an order that waited in the queue, as in 40s.")
+            description =
+                    "The payment window of a backorder or an order from a waitlist, as in 40s.")
     Duration reservationWindow = Settings.DEFAULT.reservationWindow();
 
     @Option(names = "--port", description = "The gateway's port.")
@@ -204,7 +205,7 @@ public final class UpCommand implements Runnable {
                   console           http://localhost:%d/console
                   API               http://localhost:%d/docs
                   mailbox           http://localhost:%d
-                  factory           http://localhost:%d/production-orders
+                  supplier          http://localhost:%d/production-orders
                   payments          http://localhost:%d/ledger
                   break something   %s
                   administrator     %s / %s

@@ -23,7 +23,8 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /// 500 customers, an allocation of 300 bottles. Some take all, some a part, some decline, sleep or
-/// close their accounts, and order-service is killed while they order. The rest goes to the wishes.
+/// close their accounts, and order-service is killed while they order. The rest goes to the
+/// requests.
 public final class AllocationDemo extends Demo {
 
     private static final int CUSTOMERS = 500;
@@ -69,7 +70,7 @@ public final class AllocationDemo extends Demo {
 
         var totals = allocation().get("totals");
         check("bottles taken", 220, totals.get("taken").asLong());
-        check("bottles granted to wishes", 75, totals.get("granted").asLong());
+        check("bottles granted to requests", 75, totals.get("granted").asLong());
         check("bottles given by hand", BY_HAND, totals.get("given").asLong());
         check("bottles paid", BOTTLES, totals.get("paid").asLong());
         checkStock(wine, 0);
@@ -109,7 +110,7 @@ public final class AllocationDemo extends Demo {
 
     private void theMerchantSendsTheOffers(String wine) throws InterruptedException {
         step(
-                "The merchant lists 100 customers with 2 bottles, 95 with 1, and 305 who can only wish.");
+                "The merchant lists 100 customers with 2 bottles, 95 with 1, and 305 who can only make a request.");
         var now = Instant.now();
         var plan =
                 Map.of(
@@ -169,7 +170,7 @@ public final class AllocationDemo extends Demo {
 
     private void theCustomersDecide() throws InterruptedException {
         step(
-                "20 decline. 100 wish for a bottle, the last in the list first. %d wish and close their accounts.",
+                "20 decline. 100 request a bottle, the last in the list first. %d request one and close their accounts.",
                 LEAVING);
         some(140, 160)
                 .forEach(it -> mall.delete(event("/entries/me"), it.accessToken()).expect(204));
@@ -208,13 +209,13 @@ public final class AllocationDemo extends Demo {
     }
 
     private void theRequestsGetTheRest() throws InterruptedException {
-        step("The time is over. 75 bottles go to the wishes; 10 of these customers sleep on.");
+        step("The time is over. 75 bottles go to the requests; 10 of these customers sleep on.");
         mall.post(event("/close"), admin, Map.of()).expect(200);
         check("granted in the order of the list", granted().equals(ids(some(200, 275))));
         atOnce(some(210, 275), this::payTheRequest);
 
         await(
-                "their bottles go to the next wishes",
+                "their bottles go to the next requests",
                 TIME_TO_PAY_A_REQUEST,
                 () -> granted().equals(ids(some(210, 285))));
         check("then to the next in the list", granted().equals(ids(some(210, 285))));

@@ -169,7 +169,7 @@ public final class BotsDemo extends Demo {
                 "  the last person has the answer %.1f s after the start%n",
                 Duration.between(start, Instant.now()).toMillis() / 1e3);
         check(
-                "people who get a bottle or a place in the queue",
+                "people who get a bottle or a place on the waitlist",
                 EACH,
                 release.those(people, it -> it.has("receipt") || it.has("position")).count());
         check("people win beside the greedy script", release.count(people) > 0);
@@ -305,7 +305,7 @@ public final class BotsDemo extends Demo {
                         .count());
 
         step(
-                "Staff take back the %d orders that share a card. Their bottles go to the queue.",
+                "Staff take back the %d orders that share a card. Their bottles go to the waitlist.",
                 held.size());
         var waiting = get(release.path()).get("waiting").asLong();
         held.forEach(order ->
@@ -315,8 +315,8 @@ public final class BotsDemo extends Demo {
                                 Map.of("reason", "One card"))
                         .expect(202));
         await(
-                "the queue moves up",
-                "customers served from the queue",
+                "the waitlist moves up",
+                "customers served from the waitlist",
                 ofScript,
                 () -> waiting - get(release.path()).get("waiting").asLong());
         out.printf("  paid and kept: people %d, the script 0%n", release.count(people));
@@ -376,7 +376,7 @@ public final class BotsDemo extends Demo {
 
     /// Runs the published verifier, with a winner's receipt and the hash from before the start.
     private void closeAndVerify(Release release) throws InterruptedException, IOException {
-        // A lottery whose lots wait in the queue can end early only by being called off.
+        // A lottery whose lots wait on the waitlist can end early only by being cancelled.
         if (mall.post(release.path() + "/close", admin, Map.of()).status() == 409) {
             mall.post(
                             release.path() + "/cancellation",

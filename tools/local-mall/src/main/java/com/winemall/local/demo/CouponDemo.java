@@ -16,7 +16,7 @@ import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
 /// 3,000 customers claim one of 500 coupons at the same moment, each twice. Then 200 coupons are
-/// added and 100 returned: the queue gets them, in order.
+/// added and 100 returned: the waitlist gets them, in order.
 public final class CouponDemo extends Demo {
 
     private static final int CUSTOMERS = 3_000;
@@ -57,7 +57,7 @@ public final class CouponDemo extends Demo {
         check("clicks answered", 2L * CUSTOMERS, rush.answers());
         check("coupons assigned", COUPONS, assigned.size());
         check("codes, all different", COUPONS, codes(assigned).size());
-        check("customers in the queue", WAITLISTED, waiting.size());
+        check("customers on the waitlist", WAITLISTED, waiting.size());
         check("positions without gaps", Rush.areNumbered(waiting, WAITLISTED));
         return rush;
     }
@@ -84,18 +84,18 @@ public final class CouponDemo extends Demo {
     private void awaitServed(String campaign, List<ClickResult> waiting, int served)
             throws InterruptedException {
         await(
-                "the first %,d in the queue have a coupon".formatted(served),
+                "the first %,d on the waitlist have a coupon".formatted(served),
                 () ->
                         waiting.subList(0, served).stream()
                                 .allMatch(result -> code(campaign, result).isPresent()));
         check(
-                "customers of the queue with a coupon",
+                "waitlisted customers with a coupon",
                 served,
                 waiting.subList(0, Math.min(waiting.size(), served + 50)).stream()
                         .filter(result -> code(campaign, result).isPresent())
                         .count());
         check(
-                "position of the next in the queue",
+                "position of the next on the waitlist",
                 1,
                 claim(campaign, waiting.get(served)).get("position").asLong());
     }
@@ -120,7 +120,7 @@ public final class CouponDemo extends Demo {
     private void checkTotals(String campaign) {
         var view = get("/api/coupon-campaigns/" + campaign);
         check("coupons left", 0, view.get("remaining").asLong());
-        check("still in the queue", WAITLISTED - SERVED, view.get("waiting").asLong());
+        check("still on the waitlist", WAITLISTED - SERVED, view.get("waiting").asLong());
         var audit = get("/api/coupon-campaigns/" + campaign + "/audit");
         check("campaign: drift", 0, audit.get("drift").asLong());
     }

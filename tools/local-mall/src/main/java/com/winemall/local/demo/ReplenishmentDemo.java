@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
 
-/// An advertised wine sells out. One request goes to the factory, which fails twice, delivers half,
-/// and then the other half twice. The queue is served in order. Customers who missed out and the ad
-/// manager get a mail that the wine is back.
+/// An advertised wine sells out. One request goes to the supplier, which fails twice, delivers
+/// half, and then the other half twice. The backorders are filled in order. Customers who missed
+/// out and the ad manager get a mail that the wine is back.
 public final class ReplenishmentDemo extends Demo {
 
     private static final int CUSTOMERS = 120;
@@ -97,44 +97,45 @@ public final class ReplenishmentDemo extends Demo {
     }
 
     private void theSupplierTakesTheOrder(String wine) throws InterruptedException {
-        step("The factory fails %d times, and then takes the order.", FAILURES);
+        step("The supplier fails %d times, and then takes the order.", FAILURES);
         await("it is ordered", () -> status(wine).equals("ORDERED"));
-        check("requests to the factory", 1, replenishments(wine).size());
+        check("requests to the supplier", 1, replenishments(wine).size());
         check(
-                "calls made to the factory",
+                "calls made to the supplier",
                 FAILURES + 1,
                 replenishments(wine).getFirst().get("attempts").asLong());
-        check("orders the factory has", 1, produced(wine).size());
+        check("orders the supplier has", 1, produced(wine).size());
     }
 
     private void somePlaceBackorders(Crowd backorders, String wine) {
-        step("%d customers reserve a bottle, one after the other.", BACKORDERS);
+        step("%d customers place a backorder for a bottle, one after the other.", BACKORDERS);
         backorders.placeBackorders(wine);
-        check("orders in the queue (RESERVED)", BACKORDERS, backorders.count("RESERVED"));
-        check("customers in the queue of the stock view", BACKORDERS, stock(wine, "waiting"));
+        check("backorders (RESERVED)", BACKORDERS, backorders.count("RESERVED"));
+        check("backorders in the stock view", BACKORDERS, stock(wine, "waiting"));
     }
 
     private void halfIsDelivered(Crowd backorders, String wine) throws InterruptedException {
-        step("The factory delivers half: %d bottles.", HALF);
+        step("The supplier delivers half: %d bottles.", HALF);
         // The second half would follow after as long: enough time to delay it.
         tell("/production", Map.of("time", "PT5S"));
         await("they are in stock", () -> stock(wine, "onHand") == HALF);
         tell("/production", Map.of("time", NOT_YET, "twice", true));
-        await("the first in the queue are served", () -> served(backorders) == HALF);
-        check("the first in the queue are served", HALF, served(backorders.first(HALF)));
+        await("the first backorders are filled", () -> served(backorders) == HALF);
+        check("the first backorders are filled", HALF, served(backorders.first(HALF)));
         check("the others still wait", BACKORDERS - HALF, stock(wine, "waiting"));
         check("the request with half of it delivered", "ORDERED", status(wine));
     }
 
-    private void theRestIsDeliveredTwice(Crowd backorders, String wine) throws InterruptedException {
-        step("The factory delivers the rest, and reports the same delivery twice.");
+    private void theRestIsDeliveredTwice(Crowd backorders, String wine)
+            throws InterruptedException {
+        step("The supplier delivers the rest, and reports the same delivery twice.");
         tell("/production", Map.of("time", AT_ONCE));
         await("the request is fulfilled", () -> status(wine).equals("FULFILLED"));
-        var all = "all in the queue are served";
+        var all = "all backorders are filled";
         await(all, all, BACKORDERS, () -> served(backorders));
         check("their payments accepted", BACKORDERS, backorders.payAtOnce());
         await("their payments are settled", backorders::isSettled);
-        check("orders from the queue paid (PREPARING)", BACKORDERS, backorders.count("PREPARING"));
+        check("backorders paid (PREPARING)", BACKORDERS, backorders.count("PREPARING"));
         check("bottles for general sale", LEFT, stock(wine, "available"));
     }
 
@@ -148,8 +149,8 @@ public final class ReplenishmentDemo extends Demo {
                 LOSERS,
                 () -> received(losers, "OUT_OF_STOCK", "RESTOCK"));
         await(
-                "mails to the queue are sent",
-                "customers of the queue with the right mails",
+                "mails about the backorders are sent",
+                "customers of backorders with the right mails",
                 BACKORDERS,
                 () -> payersReceived(backorders, "ORDER_PAID", "QUEUE_JOINED"));
         await(
@@ -167,7 +168,7 @@ public final class ReplenishmentDemo extends Demo {
                 content("/api/products/" + wine + "/movements?size=100")
                         .filter(movement -> movement.get("kind").asString().equals("RECEIVED"))
                         .toList();
-        check("requests to the factory in the end", 1, replenishments(wine).size());
+        check("requests to the supplier in the end", 1, replenishments(wine).size());
         check("deliveries in the ledger", 2, received.size());
         check(
                 "bottles delivered by the ledger",
@@ -186,7 +187,7 @@ public final class ReplenishmentDemo extends Demo {
         return get("/api/products/" + wine, null).get("advertised").asString();
     }
 
-    /// The requests to the factory for a wine, the newest first.
+    /// The requests to the supplier for a wine, the newest first.
     private List<JsonNode> replenishments(String wine) {
         return content("/api/replenishments?size=100&productId=" + wine).toList();
     }
@@ -199,7 +200,7 @@ public final class ReplenishmentDemo extends Demo {
                 .orElse("none");
     }
 
-    /// What the factory has taken orders for.
+    /// What the supplier has taken orders for.
     private List<JsonNode> produced(String wine) {
         return supplier.get("/production-orders", null).expect(200).list().stream()
                 .filter(order -> order.get("productId").asString().equals(wine))

@@ -146,7 +146,7 @@ final class Rush {
     /// The answer to one click.
     ///
     /// @param outcome the answer's outcome or the problem's code
-    /// @param number of the admission, or the position in the queue; 0 if there is none
+    /// @param number of the admission, or the position on the waitlist; 0 if there is none
     /// @param received the order's id or the coupon's code; empty if there is none
     record ClickResult(Customer customer, String outcome, long number, String received) {
 

@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 import tools.jackson.databind.JsonNode;
 
 /// 5,000 customers enter a sale event of 100 bottles in the same second, each twice. Half of the
-/// admitted pay. The bottles of the others go to the queue, in order. Then the event closes.
+/// admitted pay. The bottles of the others go to the waitlist, in order. Then the event closes.
 public final class SaleEventDemo extends Demo {
 
     private static final int CUSTOMERS = 5_000;
@@ -29,7 +29,7 @@ public final class SaleEventDemo extends Demo {
     private static final int PAYMENT_TRIES_MAX = 30;
     private static final Duration BETWEEN_TRIES = Duration.ofSeconds(1);
 
-    /// From the end of an unpaid order to the admission of the next customer in the queue.
+    /// From the end of an unpaid order to the admission of the next customer on the waitlist.
     private static final Duration OFFER_TIME_MAX = Duration.ofSeconds(2);
 
     private final Duration window;
@@ -75,7 +75,7 @@ public final class SaleEventDemo extends Demo {
         check("clicks answered", 2L * CUSTOMERS, rush.answers());
         check("customers admitted", UNITS, admitted.size());
         check("numbered 1 to 100", Rush.areNumbered(admitted, UNITS));
-        check("customers in the queue", CUSTOMERS - UNITS, waiting.size());
+        check("customers on the waitlist", CUSTOMERS - UNITS, waiting.size());
         check("positions without gaps", Rush.areNumbered(waiting, CUSTOMERS - UNITS));
         await("their orders are decided", () -> hasNone(admitted, "PENDING"));
         check("orders of the admitted (NOTPAYED)", UNITS, count(admitted, "NOTPAYED"));
@@ -99,19 +99,19 @@ public final class SaleEventDemo extends Demo {
         await("unpaid orders end", window, () -> hasNone(unpaid, "NOTPAYED"));
         check("orders not paid in time (TIMEOUT)", FREED, count(unpaid, "TIMEOUT"));
         await(
-                "the first in the queue are admitted",
+                "the first on the waitlist are admitted",
                 () ->
                         next.stream()
                                 .allMatch(
                                         result -> now(event, result).outcome().equals("ADMITTED")));
         check(
-                "admitted from the queue",
+                "admitted from the waitlist",
                 FREED,
                 waiting.stream()
                         .filter(result -> now(event, result).outcome().equals("ADMITTED"))
                         .count());
         var numbers = next.stream().map(result -> now(event, result).number()).toList();
-        check("in the order of the queue", numbers.equals(numbers.stream().sorted().toList()));
+        check("in the order of the waitlist", numbers.equals(numbers.stream().sorted().toList()));
         var slowest = slowestOffer(unpaid, next, event);
         check("each within 2 s of the timeout", slowest.compareTo(OFFER_TIME_MAX) <= 0);
         out.printf(
@@ -119,7 +119,7 @@ public final class SaleEventDemo extends Demo {
                 slowest.toMillis() / 1e3);
     }
 
-    /// The n-th returned bottle went to the n-th customer in the queue.
+    /// The n-th returned bottle went to the n-th customer on the waitlist.
     private Duration slowestOffer(List<ClickResult> unpaid, List<ClickResult> next, String event) {
         var ended = unpaid.stream().map(result -> at(order(result), "updatedAt")).sorted().toList();
         var served =
@@ -132,7 +132,7 @@ public final class SaleEventDemo extends Demo {
 
     private void theNextOnTheWaitlistPay(List<ClickResult> waiting, String event)
             throws InterruptedException {
-        step("The first %d in the queue pay.", FREED);
+        step("The first %d on the waitlist pay.", FREED);
         var buyers = waiting.subList(0, FREED).stream().map(result -> now(event, result)).toList();
         await("their orders are decided", () -> hasNone(buyers, "PENDING"));
         payAtOnce(buyers);

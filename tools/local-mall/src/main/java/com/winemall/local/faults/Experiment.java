@@ -35,7 +35,7 @@ final class Experiment {
 
     private static final int UNITS = 100;
 
-    /// The factory delivers in time, unless it is slow.
+    /// The supplier delivers in time, unless it is slow.
     private static final Map<String, Object> REORDERED =
             Map.of("reorderPoint", UNITS / 2, "reorderQuantity", UNITS);
 

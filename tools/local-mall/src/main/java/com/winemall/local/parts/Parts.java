@@ -39,7 +39,7 @@ public final class Parts {
     private static final int KAFKA_PORT = 19092;
     private static final int KAFKA_CONTROLLER_PORT = 19093;
 
-    /// The simulators of SES, the factory and the beacon.
+    /// The simulators of SES, the supplier and the beacon.
     private static final String SIMULATORS = "simulators";
 
     private static final String PAYMENTS = "payments";

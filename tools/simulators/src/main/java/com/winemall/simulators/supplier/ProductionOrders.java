@@ -8,7 +8,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The orders that the factory has accepted, each under its idempotency key.
+/// The orders that the supplier has accepted, each under its idempotency key.
 @Component
 class ProductionOrders {
 

@@ -4,7 +4,7 @@ import com.winemall.simulators.web.Behaviour;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.context.properties.ConfigurationPropertiesScan;
 
-/// The factory that stock is replenished from.
+/// The supplier that stock is replenished from.
 @ConfigurationPropertiesScan
 @SpringBootApplication(scanBasePackageClasses = {SupplierSimulator.class, Behaviour.class})
 public class SupplierSimulator {}

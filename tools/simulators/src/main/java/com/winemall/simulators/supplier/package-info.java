@@ -1,4 +1,4 @@
-/// The factory: takes production orders and delivers them.
+/// The supplier: takes production orders and delivers them.
 @NullMarked
 package com.winemall.simulators.supplier;
 

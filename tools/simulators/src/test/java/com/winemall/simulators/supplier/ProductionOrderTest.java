@@ -44,7 +44,7 @@ class ProductionOrderTest {
     }
 
     @Test
-    void the_factory_is_slow_and_unreliable_to_begin_with() {
+    void the_supplier_is_slow_and_unreliable_to_begin_with() {
         stop();
         start();
 
@@ -54,7 +54,7 @@ class ProductionOrderTest {
     }
 
     @Test
-    void the_factory_fails_throttles_and_goes_down() {
+    void the_supplier_fails_throttles_and_goes_down() {
         simulator.call("PUT", "/behaviour", "{\"failureRate\":1}");
         assertThat(order("key-1", ORDER).status()).isEqualTo(500);
         simulator.call("PUT", "/behaviour", "{\"throttle\":true}");

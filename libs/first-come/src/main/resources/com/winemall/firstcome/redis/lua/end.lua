@@ -44,7 +44,7 @@ if what == 'SOLD' then
     admission.state = 'S'
     save(person, admission)
   end
-  -- Fewer units can become free now, so the first person in the queue may have to leave it.
+  -- Fewer units can become free now, so the first person on the waitlist may have to leave it.
   return { 'DONE', serve_waitlists(writer, limit) }
 end
 

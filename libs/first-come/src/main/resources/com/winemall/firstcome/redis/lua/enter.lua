@@ -110,7 +110,7 @@ local function asks_the_same(arrival, asked, admissions)
   return accepts_fewer or #admissions == #asked
 end
 
--- Packs those of these admissions that have the lowest number. The others came from queues later.
+-- Packs those of these admissions that have the lowest number. The others came from waitlists later.
 local function pack_first(admissions)
   local lowest, packed = math.huge, {}
   for _, it in ipairs(admissions) do
@@ -290,8 +290,8 @@ local function chance_of(arrival, line)
   if fits then
     return 'UNITS', units
   end
-  -- The item's own queue begins when nothing is kept any more. The lots of a wide lottery wait in any case,
-  -- so that a unit that a winner does not take goes to the next lot.
+  -- The item's own waitlist begins when nothing is kept any more. The lots of a wide lottery wait in any case, so that
+  -- a unit that a winner does not take goes to the next lot.
   local may_wait = (has_waitlist == '1' and kept == 0) or is_wide_draw
   return may_wait and is_open(item) and not wants_too_much(item, units, free) and 'WAITLIST'
 end
@@ -318,7 +318,7 @@ local function give_places(arrival, own, granted, to_waitlist)
   for _, line in ipairs(to_waitlist) do
     local it, kept = new_admission(arrival, own, line, line.quantity), kept_at(line, now)
     if #admissions > 0 then
-      -- A place in a queue is admitted on its own, so it needs a UUID of its own.
+      -- A place on a waitlist is admitted on its own, so it needs a UUID of its own.
       it.reference = string.sub(it.reference, 1, 24) .. string.sub(redis.sha1hex(of(it.item, it.reference)), 1, 12)
     end
     if kept > 0 then
@@ -348,7 +348,7 @@ local function decide_lines(arrival, asked, own)
       next_wave = value
     end
   end
-  -- Queues are served one by one, so they cannot give several items together.
+  -- Waitlists are served one by one, so they cannot give several items together.
   if arrival.accepts_fewer ~= '1' and #asked > 1 and #granted < #asked then
     granted, to_waitlist, is_waiting = {}, {}, false
   end

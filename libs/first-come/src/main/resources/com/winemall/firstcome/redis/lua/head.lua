@@ -1,4 +1,4 @@
--- Returns the first people in each queue, with item, ticket and position. Returns nothing if no queue has moved
+-- Returns the first people on each waitlist, with item, ticket and position. Returns nothing if no waitlist has moved
 -- since the last call, or if that was less than an interval ago.
 local limit, interval_millis = tonumber(ARGV[1]), tonumber(ARGV[2])
 local moves = number('moves')

@@ -1,5 +1,5 @@
--- Takes a person out of the queues, the waiting room and the lottery, or only out of the queue of one item. The
--- next one in a queue may want less, so it is served.
+-- Takes a person out of the waitlists, the waiting room and the lottery, or only out of the waitlist of one item. The
+-- next one on a waitlist may want less, so it is served.
 local person, writer, limit, lot, only = ARGV[1], ARGV[2], tonumber(ARGV[3]), ARGV[4], tonumber(ARGV[5])
 local state, run = unpack(redis.call('HMGET', POOL, 'state', 'run'))
 if not state or state == 'REBUILDING' or is_outdated(run) then

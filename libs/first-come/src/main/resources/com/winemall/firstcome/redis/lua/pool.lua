@@ -92,7 +92,7 @@ local function is_open(item)
   return field(of(item, 'open')) == '1'
 end
 
--- The queues share one sorted set, in which each item has a range of scores.
+-- The waitlists share one sorted set, in which each item has a range of scores.
 local TICKETS_MAX = 1e12
 
 local function score(item, ticket)
@@ -167,7 +167,7 @@ local function limit_waitlist(line)
   end
 end
 
--- Returns an item whose limited queue is over at this time.
+-- Returns an item whose limited waitlist is over at this time.
 local function item_with_waitlist_over(at)
   for _, item in ipairs(items()) do
     if field(of(item, 'queueUnits')) and number(of(item, 'queueEnds')) <= at then
@@ -216,7 +216,7 @@ local function admissions_of(person, request)
   return found
 end
 
--- Closing an item empties its queue, and leaves the admissions in PEOPLE as they are.
+-- Closing an item empties its waitlist, and leaves the admissions in PEOPLE as they are.
 local function waits(admission)
   return admission and (admission.state == 'W' or admission.state == 'w') and is_open(admission.item)
 end
@@ -332,7 +332,7 @@ local function leave_waitlists(writer, person, admissions)
   return entry
 end
 
--- Takes a person out of the queue who will get no units.
+-- Takes a person out of the waitlist who will get no units.
 local function dismiss(writer, person, admission)
   admission.unserved = true
   return leave_waitlists(writer, person, { admission })
@@ -343,8 +343,8 @@ local function free_for_waitlist(item)
   return number(of(item, 'free')) - (units and math.max(0, number(of(item, 'quantity')) - units) or 0)
 end
 
--- Serves each queue in order while there are enough units for the first person. People who want more units
--- than can become free leave the queue. Serves at most `limit` people, to keep the script short.
+-- Serves each waitlist in order while there are enough units for the first person. People who want more units than can
+-- become free leave the waitlist. Serves at most `limit` people, to keep the script short.
 local function serve_waitlists(writer, limit)
   local entries = {}
   for _, item in ipairs(items()) do

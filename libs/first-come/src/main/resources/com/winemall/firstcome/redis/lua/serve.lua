@@ -1,2 +1,2 @@
--- Gives free units to the queue.
+-- Gives free units to the waitlist.
 return serve_waitlists(ARGV[1], tonumber(ARGV[2]))

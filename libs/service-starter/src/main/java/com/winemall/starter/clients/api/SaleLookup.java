@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
 /// An offer, as order-service describes it.
 ///
 /// @param release false for an allocation, and true also for a ballot
-/// @param items without the wines that were called off while the others stayed
+/// @param items without the wines that were cancelled while the others stayed
 /// @param entriesUntil absent unless it is a ballot
 /// @param openings the earliest first; the last one is for all customers
 /// @param lottery how long before an opening the lottery takes entries
 /// @param confirmedBefore if present, the release admits accounts that were confirmed before then
 /// @param boughtBefore if true, the release admits customers who have bought before
-/// @param over true if it has ended, was closed or was called off
+/// @param over true if it has ended, was closed or was cancelled
 /// @param soldOut true if a release has no free unit, and keeps none for a later tier, or if a
 ///   ballot takes no more entries
 /// @param calledOff the merchant's message, if the sale was cancelled

@@ -42,7 +42,7 @@ public interface SaleLookupApi {
         OPEN,
         SOLD_OUT,
         ENDED,
-        /// The sale was called off or deleted.
+        /// The sale was cancelled or deleted.
         CANCELED
     }
 }

@@ -23,7 +23,7 @@ public interface StockLookupApi {
     /// @param available the units that an order outside a sale can have now
     record WineStock(UUID productId, @Nullable String sku, int onHand, int available) {}
 
-    /// @param units that no order, queue or sale claims, even if the wine is off sale; 0 for an
+    /// @param units that no order, backorder or sale claims, even if the wine is off sale; 0 for an
     ///   unknown wine
     /// @param available the same, but 0 if the wine is off sale; null from version 1.0.0
     record UnclaimedUnits(int units, @Nullable Integer available) {}

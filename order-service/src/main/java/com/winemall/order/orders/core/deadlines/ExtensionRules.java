@@ -133,7 +133,7 @@ public record ExtensionRules(Order order, OrderBatch batch) {
 
         record Extended(Order order) implements Outcome {}
 
-        /// Other orders are queued for the wine, or the order belongs to a limited sale.
+        /// There are backorders for the wine, or the order belongs to a limited sale.
         record OthersWait(Order order) implements Outcome {}
 
         record LimitReached(Order order) implements Outcome {}

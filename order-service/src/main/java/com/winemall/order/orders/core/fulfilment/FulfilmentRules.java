@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 public record FulfilmentRules(Order order, OrderBatch batch) {
 
     /// Sets pick-up or delivery after the order was placed. Orders of sales, and orders that waited
-    /// in a queue, begin without a checkout. The choice is refused while a payment is under way,
+    /// on a waitlist, begin without a checkout. The choice is refused while a payment is under way,
     /// because it may change the amount.
     public Outcome choose(Fulfilment wanted) {
         // A free order skips the payment, which would have required the address first.

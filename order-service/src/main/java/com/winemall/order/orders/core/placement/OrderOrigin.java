@@ -8,11 +8,11 @@ public enum OrderOrigin {
     STAFF,
     /// The customer was admitted to a release at once.
     ADMISSION,
-    /// The customer waited in the queue of a release, and units became free.
+    /// The customer waited on the waitlist of a release, and units became free.
     WAITLIST,
     /// The customer took a share of an allocation.
     SHARE,
-    /// The customer's wish for more units of a sale was granted.
+    /// The customer's request for more units of a sale was granted.
     ALLOCATION_REQUEST,
     /// The customer's lot won in a ballot, or was the next one when units came back.
     BALLOT;

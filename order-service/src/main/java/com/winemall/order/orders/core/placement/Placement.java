@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The part of an order that never changes.
 ///
-/// @param waitUntil when the order leaves the queue for stock at the latest
+/// @param waitUntil when the order leaves the backorder queue at the latest
 public record Placement(
         OrderId id, CustomerId customerId, Terms terms, Instant at, Instant waitUntil) {
 

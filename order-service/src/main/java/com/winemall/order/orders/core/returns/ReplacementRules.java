@@ -23,8 +23,8 @@ public record ReplacementRules(Order order, OrderBatch batch) {
 
     /// Places the replacement. It goes to the same address or store as this order.
     ///
-    /// @param unclaimed the units of each wine that no order, queue or sale claims, as far as they
-    ///   are known
+    /// @param unclaimed the units of each wine that no order, backorder or sale claims, as far as
+    ///   they are known
     public Outcome place(List<OrderLine> lines, Order.Staff by, Map<ProductId, Integer> unclaimed) {
         if (order.replaces() != null) {
             return new Outcome.NotPossible(

@@ -705,8 +705,9 @@ class OfflinePaymentRulesTest {
     }
 
     @Test
-    void a_wine_that_is_called_off_lowers_the_amount_that_is_asked_for() {
-        chosen(TRANSFER).then(it -> it.cancelWines(List.of(StoredOrder.BAROLO), StoredOrder.BY_STAFF));
+    void a_wine_that_is_cancelled_lowers_the_amount_that_is_asked_for() {
+        chosen(TRANSFER)
+                .then(it -> it.cancelWines(List.of(StoredOrder.BAROLO), StoredOrder.BY_STAFF));
 
         assertThat(stored.batch.events().getLast())
                 .isEqualTo(
