@@ -299,7 +299,7 @@ class FulfilmentController {
             @PathVariable UUID id, @Valid @RequestBody(required = false) @Nullable Place body) {
         var store = body == null || body.storeId() == null ? null : new StoreId(body.storeId());
         var code = PickupCodes.next();
-        return byStaff(id, it -> it.fulfilment().ready(store, code));
+        return byStaff(id, it -> it.pickup().ready(store, code));
     }
 
     /// The customer is told that the code is no longer valid.
@@ -315,7 +315,7 @@ class FulfilmentController {
     @ProblemCodes({"403 OWN_ORDER", "404 ORDER_NOT_FOUND", "409 WRONG_STATUS"})
     @DeleteMapping("/api/orders/{id}/readiness")
     OrderView withdrawReadiness(@PathVariable UUID id) {
-        return byStaff(id, it -> it.fulfilment().withdrawReadiness());
+        return byStaff(id, it -> it.pickup().withdrawReadiness());
     }
 
     /// With a payment, the money is recorded first. Only the answer 200 allows staff to give the
@@ -355,8 +355,7 @@ class FulfilmentController {
             takeMoney(id, digitsOf(body.code()), body.payment().by(caller));
         }
         return byStaff(
-                id,
-                it -> it.fulfilment().collect(digitsOf(body.code()), caller.id(), caller.name()));
+                id, it -> it.pickup().collect(digitsOf(body.code()), caller.id(), caller.name()));
     }
 
     private void takeMoney(UUID id, String code, NewEntry entry) {

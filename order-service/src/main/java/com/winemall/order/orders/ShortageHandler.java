@@ -31,8 +31,7 @@ public class ShortageHandler {
                     // a report about another of their wines.
                     var lacking = shortOrders.all();
                     batch.all()
-                            .forEach(it ->
-                                    it.fulfilment().setShort(lacking.contains(it.order().id())));
+                            .forEach(it -> it.holds().setShort(lacking.contains(it.order().id())));
                 });
     }
 }

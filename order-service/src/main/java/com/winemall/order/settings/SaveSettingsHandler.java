@@ -159,7 +159,7 @@ class SaveSettingsHandler {
         if (!waiting.isEmpty()) {
             batches.changeAll(
                     waiting,
-                    batch -> batch.all().forEach(it -> moved.forEach(it.fulfilment()::storeMoved)));
+                    batch -> batch.all().forEach(it -> moved.forEach(it.pickup()::storeMoved)));
         }
     }
 

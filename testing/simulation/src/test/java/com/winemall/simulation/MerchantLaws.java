@@ -483,7 +483,7 @@ final class MerchantLaws {
         return box.orders().stream()
                         .flatMap(it -> shop.orders.refundsOf(it.notes().id).stream())
                         .allMatch(it -> it.state().isPaid())
-                && box.orders().stream().noneMatch(it -> order(it.notes()).isCorrected());
+                && box.orders().stream().noneMatch(it -> order(it.notes()).offline().isCorrected());
     }
 
     // 7. The shop's fault never makes the remaining bottles dearer.
@@ -596,17 +596,18 @@ final class MerchantLaws {
         if (order.offlinePayment() == null) {
             return;
         }
-        long toPayBack = order.surplus() + shop.orders.refunded(notes.id, RefundState.DUE);
+        long toPayBack =
+                order.offline().surplus() + shop.orders.refunded(notes.id, RefundState.DUE);
         long price = order.awaitsPayment() ? order.total() : costInCash(notes);
         require(
-                notes.cash() + order.moneyMissing() - toPayBack == price
-                        && (order.moneyMissing() == 0 || toPayBack == 0),
+                notes.cash() + order.offline().moneyMissing() - toPayBack == price
+                        && (order.offline().moneyMissing() == 0 || toPayBack == 0),
                 CASH,
                 "The shop has %,d for %s, and may keep %,d. It asks for %,d, and wants to pay %,d back.",
                 notes.cash(),
                 notes,
                 price,
-                order.moneyMissing(),
+                order.offline().moneyMissing(),
                 toPayBack);
         require(
                 !order.awaitsPayment() || notes.cash() < price,
@@ -812,9 +813,9 @@ final class MerchantLaws {
         }
         var report = shop.reportOf(notes);
         long kept =
-                notes.bought == null || order.moneyMissing() > 0
+                notes.bought == null || order.offline().moneyMissing() > 0
                         ? 0
-                        : notes.cash() - order.surplus();
+                        : notes.cash() - order.offline().surplus();
         require(
                 report.gross() == kept && report.returned() == notes.refundedByHand,
                 CORRECTED,

@@ -52,10 +52,7 @@ record MistakenTwins(OrderNotes original, Place place, Ending ending) {
             transfer.accept(slip);
             shop.change(
                     copy.id,
-                    it ->
-                            place == Place.STORE
-                                    ? it.fulfilment().ready(null, CODE)
-                                    : it.box().pack());
+                    it -> place == Place.STORE ? it.pickup().ready(null, CODE) : it.box().pack());
             shop.change(copy.id, it -> it.offlinePayment().withdraw(slip, STAFF));
         }
         switch (ending) {
@@ -86,7 +83,10 @@ record MistakenTwins(OrderNotes original, Place place, Ending ending) {
         return List.of(
                 order.status(),
                 Stream.of(Wine.values()).map(shop::available).toList(),
-                List.of(shop.paid(notes), order.moneyMissing(), order.surplus()),
+                List.of(
+                        shop.paid(notes),
+                        order.offline().moneyMissing(),
+                        order.offline().surplus()),
                 shop.orders.refundsOf(notes.id),
                 shop.reportOf(notes));
     }

@@ -26,7 +26,7 @@ final class MoneyActions {
     static final Duration TIME_TO_PAY = Duration.ofDays(3);
 
     private static final Predicate<Order> OFFLINE = order -> order.offlinePayment() != null;
-    private static final Predicate<Order> OWING = order -> order.moneyMissing() > 0;
+    private static final Predicate<Order> OWING = order -> order.offline().moneyMissing() > 0;
 
     static final List<Action> ALL =
             List.of(
@@ -41,17 +41,25 @@ final class MoneyActions {
                             "record the right amount",
                             25,
                             OWING,
-                            turn -> receive(turn, turn.order().moneyMissing())),
+                            turn -> receive(turn, turn.order().offline().moneyMissing())),
                     new Action(
                             "record too little",
                             15,
                             OWING,
-                            turn -> receive(turn, turn.order().moneyMissing() - aDifference(turn))),
+                            turn ->
+                                    receive(
+                                            turn,
+                                            turn.order().offline().moneyMissing()
+                                                    - aDifference(turn))),
                     new Action(
                             "record too much",
                             8,
                             OWING,
-                            turn -> receive(turn, turn.order().moneyMissing() + aDifference(turn))),
+                            turn ->
+                                    receive(
+                                            turn,
+                                            turn.order().offline().moneyMissing()
+                                                    + aDifference(turn))),
                     new Action(
                             "record a second payment",
                             1,
@@ -76,7 +84,7 @@ final class MoneyActions {
                     new Action(
                             "give a surplus back",
                             4,
-                            order -> order.surplus() > 0,
+                            order -> order.offline().surplus() > 0,
                             MoneyActions::giveBack),
                     new Action("pay refunds by hand", 6, OFFLINE, MoneyActions::payRefunds));
 
@@ -123,7 +131,7 @@ final class MoneyActions {
     }
 
     private static void payAtCounter(Turn turn) {
-        var entry = anEntry(turn, MoneyEntry.Kind.RECEIVED, turn.order().moneyMissing());
+        var entry = anEntry(turn, MoneyEntry.Kind.RECEIVED, turn.order().offline().moneyMissing());
         if (turn.shop().isOpen()
                 && enter(turn, entry, it -> it.offlinePayment().payAtCounter(CODE, entry))) {
             turn.tell(
@@ -143,7 +151,7 @@ final class MoneyActions {
     }
 
     private static void giveBack(Turn turn) {
-        long amount = turn.order().surplus() + turn.oneOf(List.of(0, 0, -1_000, 1_000));
+        long amount = turn.order().offline().surplus() + turn.oneOf(List.of(0, 0, -1_000, 1_000));
         var entry = anEntry(turn, MoneyEntry.Kind.GIVEN_BACK, amount);
         if (enter(turn, entry, it -> it.offlinePayment().record(entry, true))) {
             turn.tell("Staff give %,d back for %s.", amount, turn.notes());
@@ -198,7 +206,7 @@ final class MoneyActions {
                 anEntry(
                         turn,
                         MoneyEntry.Kind.RECEIVED,
-                        order.moneyMissing() + turn.oneOf(List.of(0, 3_000)));
+                        order.offline().moneyMissing() + turn.oneOf(List.of(0, 3_000)));
         if (enter(turn, slip, it -> it.offlinePayment().record(slip, true))) {
             turn.tell(
                     "Staff record %,d for %s by mistake, and withdraw it.",
@@ -223,11 +231,11 @@ final class MoneyActions {
         }
         long amount =
                 turn.order().total()
-                        - turn.order().surplus()
+                        - turn.order().offline().surplus()
                         + turn.oneOf(List.of(0, 0, 0, -1, 3_000));
         var late = amount > 0 ? anEntry(turn, MoneyEntry.Kind.RECEIVED, amount) : null;
         var by = new Order.Staff(StaffActions.STAFF_ID, STAFF);
-        boolean isNew = turn.order().reinstatedAs() == null;
+        boolean isNew = turn.order().offline().reinstatedAs() == null;
         var outcome =
                 turn.change(it ->
                         it.reinstatement().place(late, by, TIME_TO_PAY, shop.stock.unclaimed()));

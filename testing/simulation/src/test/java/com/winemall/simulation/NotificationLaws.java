@@ -101,7 +101,7 @@ final class NotificationLaws {
         var offline = order.offlinePayment();
         long owed;
         if (order.status().isPaid()) {
-            owed = order.moneyMissing();
+            owed = order.offline().moneyMissing();
         } else if (order.awaitsPayment() && (offline != null || hasLeftTheScreen(order))) {
             owed = order.total() - notes.cash();
             if (owed <= 0) {

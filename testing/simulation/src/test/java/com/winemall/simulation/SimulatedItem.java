@@ -209,7 +209,10 @@ final class SimulatedItem implements SaleRecords {
     /// As the view `won_order`.
     WonOrder wonOrder(OrderId id) {
         var order = orders.get(id);
-        var basis = order.basis().lines().isEmpty() ? null : order.basis().lineOf(wine());
+        var basis =
+                order.billing().basis().lines().isEmpty()
+                        ? null
+                        : order.billing().basis().lineOf(wine());
         return new WonOrder(
                 order.status(),
                 order.reason(),
@@ -224,7 +227,7 @@ final class SimulatedItem implements SaleRecords {
 
     /// Returns the units that the sale counts for an order.
     private int unitsOf(Order order) {
-        var kept = order.unitsKept(lineOf(order));
+        var kept = order.billing().unitsKept(lineOf(order));
         return kept == null ? orders.unitsOrdered(order, wine()) : kept;
     }
 

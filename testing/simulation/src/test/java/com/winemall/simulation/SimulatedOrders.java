@@ -193,8 +193,7 @@ final class SimulatedOrders implements SimulatedService {
                 batch ->
                         batch.all()
                                 .forEach(it ->
-                                        it.fulfilment()
-                                                .setShort(lacking.contains(it.order().id()))));
+                                        it.holds().setShort(lacking.contains(it.order().id()))));
     }
 
     Following pay(OrderId id, Card card) {

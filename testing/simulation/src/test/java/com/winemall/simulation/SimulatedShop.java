@@ -387,11 +387,11 @@ final class SimulatedShop {
 
     /// Returns whether the order's bottles have left the stock, and are still in the store.
     static boolean hasCommittedStock(Order order) {
-        return order.status().isInShop() || (order.isReopened() && order.awaitsPayment());
+        return order.status().isInShop() || (order.offline().isReopened() && order.awaitsPayment());
     }
 
     static boolean hasHeldStock(Order order) {
-        return order.awaitsPayment() && !order.isReopened();
+        return order.awaitsPayment() && !order.offline().isReopened();
     }
 
     /// Passes product-service's replies on to the order or the sale that has asked.

@@ -203,7 +203,7 @@ final class StaffActions {
                         false);
         if (turn.change(
                 it -> {
-                    it.fulfilment().storeMoved(moved);
+                    it.pickup().storeMoved(moved);
                     return !it.batch().events().isEmpty();
                 })) {
             turn.tell("The store of %s moves.", turn.notes());
@@ -211,7 +211,7 @@ final class StaffActions {
     }
 
     private static void withdrawReadiness(Turn turn) {
-        if (turn.change(it -> it.fulfilment().withdrawReadiness()) instanceof Done) {
+        if (turn.change(it -> it.pickup().withdrawReadiness()) instanceof Done) {
             turn.tell("%s is not ready after all.", turn.notes());
             turn.notes().promisedUntil.remove(READY);
             turn.notes().timeToAct.remove(READY);
@@ -233,7 +233,7 @@ final class StaffActions {
     }
 
     private static void makeReady(Turn turn) {
-        if (turn.change(it -> it.fulfilment().ready(null, CODE)) instanceof Done) {
+        if (turn.change(it -> it.pickup().ready(null, CODE)) instanceof Done) {
             turn.tell(
                     "The cellar makes %s ready for pick-up, with %s.", turn.notes(), fillBox(turn));
         }
@@ -241,8 +241,7 @@ final class StaffActions {
 
     static void handOver(Turn turn) {
         if (turn.shop().isOpen()
-                && turn.change(it -> it.fulfilment().collect(CODE, STAFF_ID, STAFF))
-                        instanceof Done) {
+                && turn.change(it -> it.pickup().collect(CODE, STAFF_ID, STAFF)) instanceof Done) {
             turn.tell(
                     "%s collects %s, and gets %s.",
                     turn.notes().customer, turn.notes(), fillBox(turn));
@@ -301,7 +300,7 @@ final class StaffActions {
 
     private static void holdForReview(Turn turn) {
         var before = turn.order().hold();
-        turn.change(it -> it.fulfilment().holdForReview());
+        turn.change(it -> it.holds().holdForReview());
         if (turn.order().hold() != before) {
             turn.tell("The office holds %s for a review.", turn.notes());
         }
@@ -309,7 +308,7 @@ final class StaffActions {
 
     private static void endReview(Turn turn) {
         var before = turn.order().hold();
-        turn.change(it -> it.fulfilment().endReview());
+        turn.change(it -> it.holds().endReview());
         if (turn.order().hold() != before) {
             turn.tell("The office ends the review of %s.", turn.notes());
         }
@@ -350,7 +349,7 @@ final class StaffActions {
     /// As `OrdersInDoubt`.
     private static void setInDoubt(Turn turn, boolean inDoubt) {
         turn.change(it -> {
-            it.repairs().setInDoubt(inDoubt);
+            it.holds().setInDoubt(inDoubt);
             turn.shop().orders.lookAtRefundsOf(it.order().id());
             return it;
         });

@@ -73,11 +73,11 @@ final class TwinHistory {
     private void handOver(Place place) {
         var first = shop.notes().getFirst().id;
         if (place == Place.STORE) {
-            shop.change(first, it -> it.fulfilment().ready(null, StaffActions.CODE));
+            shop.change(first, it -> it.pickup().ready(null, StaffActions.CODE));
             shop.change(
                     first,
                     it ->
-                            it.fulfilment()
+                            it.pickup()
                                     .collect(
                                             StaffActions.CODE,
                                             StaffActions.STAFF_ID,

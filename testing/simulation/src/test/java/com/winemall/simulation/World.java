@@ -246,7 +246,7 @@ final class World {
     /// Timers can stop.
     private boolean isQuiet() {
         return plans == 0
-                && orders.all().stream().allMatch(it -> it.surplus() == 0)
+                && orders.all().stream().allMatch(it -> it.offline().surplus() == 0)
                 && orders.isSettled()
                 && orchestrator.sagas().stream().allMatch(Saga::isEnded);
     }
@@ -302,17 +302,13 @@ final class World {
                         it.adjustments()
                                 .refund(new AdjustOrder(oneBottle, null, "broken", null, false)));
         perhaps(20, 70, id, it -> it.extension().request());
-        perhaps(20, 200, id, it -> it.fulfilment().pack());
-        perhaps(25, 200, id, it -> it.fulfilment().ship(new Shipment("Vine Post", "1")));
-        perhaps(40, 300, id, it -> it.fulfilment().deliver());
-        perhaps(10, 200, id, it -> it.fulfilment().holdForReview());
-        perhaps(50, 300, id, it -> it.fulfilment().endReview());
-        perhaps(40, 200, id, it -> it.fulfilment().ready(null, PICKUP_CODE));
-        perhaps(
-                60,
-                250,
-                id,
-                it -> it.fulfilment().collect(PICKUP_CODE, SimulatedCoupons.OWNER, "Lee"));
+        perhaps(20, 200, id, it -> it.shipping().pack());
+        perhaps(25, 200, id, it -> it.shipping().ship(new Shipment("Vine Post", "1")));
+        perhaps(40, 300, id, it -> it.shipping().deliver());
+        perhaps(10, 200, id, it -> it.holds().holdForReview());
+        perhaps(50, 300, id, it -> it.holds().endReview());
+        perhaps(40, 200, id, it -> it.pickup().ready(null, PICKUP_CODE));
+        perhaps(60, 250, id, it -> it.pickup().collect(PICKUP_CODE, SimulatedCoupons.OWNER, "Lee"));
         perhaps(8, 20, () -> orchestrator.operate(id, OperatorAction.RETRY));
         perhaps(8, 20, () -> orchestrator.operate(id, OperatorAction.CANCEL));
         perhaps(8, 150, () -> orchestrator.operate(id, OperatorAction.CANCEL));
@@ -438,7 +434,7 @@ final class World {
     /// Staff do one of the tasks that the console lists.
     private Following staffPayBack() {
         for (var id : cash.keySet()) {
-            long surplus = orders.get(id).surplus();
+            long surplus = orders.get(id).offline().surplus();
             if (surplus > 0) {
                 return orders.change(id, it -> record(it, MoneyEntry.Kind.GIVEN_BACK, surplus));
             }

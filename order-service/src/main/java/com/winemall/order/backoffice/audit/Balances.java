@@ -113,7 +113,9 @@ class Balances implements ComputedFacts {
             // The books have nothing for a corrected order until its money arrives.
             fact.put(
                     "owed",
-                    order.isCorrected() ? 0 : Objects.requireNonNull(owed.get(paid.id())).amount());
+                    order.offline().isCorrected()
+                            ? 0
+                            : Objects.requireNonNull(owed.get(paid.id())).amount());
             fact.put("since", order.updatedAt());
             facts.add(fact);
         }

@@ -20,6 +20,9 @@ import com.winemall.order.orders.core.deadlines.ExtensionRules;
 import com.winemall.order.orders.core.fulfilment.BoxRules;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
 import com.winemall.order.orders.core.fulfilment.FulfilmentRules;
+import com.winemall.order.orders.core.fulfilment.HoldRules;
+import com.winemall.order.orders.core.fulfilment.PickupRules;
+import com.winemall.order.orders.core.fulfilment.ShippingRules;
 import com.winemall.order.orders.core.offlinepayments.OfflinePaymentRules;
 import com.winemall.order.orders.core.offlinepayments.ReinstatementRules;
 import com.winemall.order.orders.core.payments.PaymentRequestRules;
@@ -57,6 +60,18 @@ public record LockedOrder(Order order, OrderBatch batch) {
 
     public FulfilmentRules fulfilment() {
         return new FulfilmentRules(order, batch);
+    }
+
+    public ShippingRules shipping() {
+        return new ShippingRules(order, batch);
+    }
+
+    public PickupRules pickup() {
+        return new PickupRules(order, batch);
+    }
+
+    public HoldRules holds() {
+        return new HoldRules(order, batch);
     }
 
     public BoxRules box() {
@@ -111,7 +126,7 @@ public record LockedOrder(Order order, OrderBatch batch) {
             case OrderAwaitingStock awaiting when isAwaited -> backordered(awaiting);
             case OrderCompleted completed when isAwaited -> completed(completed);
             // The saga answers the next payment of a reopened order with the same outcome.
-            case OrderStockCommitted committed when order.isReopened() -> {
+            case OrderStockCommitted committed when order.offline().isReopened() -> {
                 if (order.status() == OrderStatus.PAYING
                         && committed.version() >= order.sagaVersion()) {
                     stockCommitted(committed);
@@ -139,10 +154,11 @@ public record LockedOrder(Order order, OrderBatch batch) {
     private void completed(OrderCompleted completed) {
         order.outcomeApplied(completed.version());
         var bill = order.bill().priced(completed);
-        order.setBasis(
-                BillingBasis.of(
-                        Objects.requireNonNullElse(completed.couponMinimum(), 0L),
-                        isSentForFree(bill)));
+        order.billing()
+                .setBasis(
+                        BillingBasis.of(
+                                Objects.requireNonNullElse(completed.couponMinimum(), 0L),
+                                isSentForFree(bill)));
         order.price(bill);
         // If a cancellation was requested, the order keeps the due time at which that request is
         // repeated. If each outcome postponed that time, the request might never be sent again.
@@ -150,7 +166,7 @@ public record LockedOrder(Order order, OrderBatch batch) {
             order.openForPayment(completed.paymentDueAt());
             if (order.total() == 0) {
                 payment().startFree();
-            } else if (order.reinstates() != null) {
+            } else if (order.offline().reinstates() != null) {
                 offlinePayment().reinstated();
             }
         }
@@ -199,7 +215,7 @@ public record LockedOrder(Order order, OrderBatch batch) {
             box().ended();
         }
         batch.undone.add(order);
-        if (order.hasWrittenOff()) {
+        if (order.billing().hasWrittenOff()) {
             batch.partIsBack(order);
         }
     }
@@ -211,7 +227,7 @@ public record LockedOrder(Order order, OrderBatch batch) {
     public void handleDue() {
         switch (order.status()) {
             case NOTPAYED -> {
-                if (order.hasLostItsBottles()) {
+                if (order.offline().hasLostItsBottles()) {
                     end(new Order.Cancellation(CancelReason.SOLD_AT_COUNTER, null));
                     return;
                 }
@@ -323,7 +339,7 @@ public record LockedOrder(Order order, OrderBatch batch) {
     /// recorded.
     public void acceptTerms(String version) {
         if (order.checkout().termsVersion() == null) {
-            order.acceptTerms(version);
+            order.setCheckout(order.checkout().withTerms(version));
         }
     }
 

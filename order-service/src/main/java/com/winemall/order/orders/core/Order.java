@@ -2,22 +2,20 @@ package com.winemall.order.orders.core;
 
 import com.winemall.contracts.Bottles;
 import com.winemall.contracts.CancelReason;
-import com.winemall.contracts.CouponCode;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.DeliveryRate;
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.OrderLine;
-import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.order.orders.core.OrderRevision.Change;
 import com.winemall.order.orders.core.billing.Bill;
-import com.winemall.order.orders.core.billing.BillingBasis;
+import com.winemall.order.orders.core.billing.BillingState;
 import com.winemall.order.orders.core.billing.LineItem;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
 import com.winemall.order.orders.core.fulfilment.FulfilmentHold;
 import com.winemall.order.orders.core.fulfilment.Handover;
 import com.winemall.order.orders.core.offlinepayments.OfflinePayment;
+import com.winemall.order.orders.core.offlinepayments.OfflinePaymentState;
 import com.winemall.order.orders.core.placement.Checkout;
 import com.winemall.order.orders.core.placement.Conditions;
 import com.winemall.order.orders.core.placement.OrderOrigin;
@@ -29,8 +27,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// A customer's order. Only the transaction that has locked it changes it, through [LockedOrder].
-/// It has the status and the bill. [Handover] has its way to the customer, and [OrderRevision] its
-/// version.
+/// It has the status and the bill. [BillingState], [OfflinePaymentState] and [Handover] have the
+/// rest by subject, and [OrderRevision] has its version.
 public final class Order {
 
     private final Placement placement;
@@ -59,19 +57,10 @@ public final class Order {
             OrderTimes times,
             Instant now) {
         var origin = checkout.placedBy() == null ? OrderOrigin.CHECKOUT : OrderOrigin.STAFF;
-        var order =
-                pending(
-                        new Placement(
-                                id,
-                                customer,
-                                new Placement.Terms(origin, whenOutOfStock, null, null, 0),
-                                now,
-                                now.plus(times.waitMax())),
-                        lines,
-                        checkout,
-                        times);
-        order.state.fulfilment = fulfilment;
-        return order;
+        var terms = new Placement.Terms(origin, whenOutOfStock, null, null, 0);
+        var state = OrderState.pending(lines, checkout, times, now);
+        state.fulfilment = fulfilment;
+        return new Order(Placement.of(id, customer, terms, times, now), state);
     }
 
     /// Creates an order that a limited sale places for a customer.
@@ -82,86 +71,17 @@ public final class Order {
             Placement.Terms terms,
             OrderTimes times,
             Instant now) {
-        var placement = new Placement(id, customer, terms, now, now.plus(times.waitMax()));
-        return pending(placement, lines, Checkout.NONE, times);
+        return new Order(
+                Placement.of(id, customer, terms, times, now),
+                OrderState.pending(lines, Checkout.NONE, times, now));
     }
 
-    /// Creates an order that sends units of another one again, at no charge.
-    @Internal
-    public static Order replacing(
-            Order first,
-            OrderId id,
-            List<OrderLine> units,
-            @Nullable Fulfilment destination,
-            Staff by,
-            OrderTimes times,
-            Instant now) {
-        var lines =
-                units.stream()
-                        .map(it -> LineItem.agreed(it.productId(), it.quantity(), 0))
-                        .toList();
-
-        var order =
-                placed(
-                        id,
-                        first.customerId(),
-                        lines,
-                        WhenOutOfStock.CANCEL,
-                        new Checkout(null, null, null, null, by),
-                        destination,
-                        times,
-                        now);
-        order.state.replaces = first.id();
-        return order;
+    public BillingState billing() {
+        return new BillingState(this, state);
     }
 
-    /// Creates an order that has the wines, the prices, the terms and the money of a lapsed one.
-    ///
-    /// @param within the time to pay any rest
-    @Internal
-    public static Order reinstating(
-            Order lapsed,
-            OrderId id,
-            @Nullable CouponCode coupon,
-            Staff by,
-            Duration within,
-            OrderTimes times,
-            Instant now) {
-        var lines =
-                lapsed.linesLeft().stream()
-                        .map(it -> LineItem.agreed(it.productId(), it.quantity(), it.unitPrice()))
-                        .toList();
-        var terms =
-                new Placement.Terms(
-                        OrderOrigin.STAFF,
-                        WhenOutOfStock.CANCEL,
-                        null,
-                        within,
-                        lapsed.bottlesToKeep());
-        var agreed = lapsed.checkout();
-        var order =
-                pending(
-                        new Placement(
-                                id, lapsed.customerId(), terms, now, now.plus(times.waitMax())),
-                        lines,
-                        new Checkout(
-                                coupon, agreed.termsVersion(), agreed.confirmedAge(), null, by),
-                        times);
-        order.state.fulfilment = lapsed.fulfilment();
-        order.state.conditions = lapsed.conditions();
-        order.state.offlinePayment =
-                Objects.requireNonNull(lapsed.offlinePayment()).askedUntil(now);
-        order.state.reinstates = lapsed.id();
-        return order;
-    }
-
-    private static Order pending(
-            Placement placement, List<LineItem> lines, Checkout checkout, OrderTimes times) {
-        var state =
-                new OrderState(
-                        checkout, new Bill(lines, 0, 0, 0), OrderStatus.PENDING, 1, placement.at());
-        state.dueAt = placement.at().plus(times.outcomeTimeout());
-        return new Order(placement, state);
+    public OfflinePaymentState offline() {
+        return new OfflinePaymentState(this, state);
     }
 
     public Handover handover() {
@@ -191,27 +111,9 @@ public final class Order {
         revision.edit(Change.INTERNAL).sagaVersion = outcomeVersion;
     }
 
-    /// Returns when the winner of a ballot was mailed; null before that, and for other orders.
-    public @Nullable Instant toldAt() {
-        return state.toldAt;
-    }
-
-    @Internal
-    public void setToldAt(Instant at) {
-        revision.edit(Change.INTERNAL).toldAt = at;
-    }
-
     @Internal
     public void setDueAt(@Nullable Instant next) {
         revision.edit(Change.INTERNAL).dueAt = next;
-    }
-
-    /// Is called when product-service has taken back all units that the order has given up.
-    void countUnitsKept() {
-        revision.edit(Change.INTERNAL).unitsKept =
-                lines().stream()
-                        .map(it -> it.writtenOff() + (state.status.isEnded() ? 0 : it.quantity()))
-                        .toList();
     }
 
     void backorder(int place, Instant askAgainAt) {
@@ -280,40 +182,6 @@ public final class Order {
         move(OrderStatus.PREPARING, null);
     }
 
-    /// Undoes [#markPaid], and all that staff have done since to prepare the order.
-    @Internal
-    public void reopen() {
-        require(OrderStatus.PREPARING);
-        var next = revision.edit();
-        next.isReopened = true;
-        next.hold = state.hold == FulfilmentHold.TEST_PAYMENT ? null : state.hold;
-        next.packedAt = null;
-        next.addressChangedAt = null;
-        move(OrderStatus.NOTPAYED, state.paymentDueAt);
-    }
-
-    /// Returns whether the order was paid once, and staff have withdrawn that payment. Its stock
-    /// stays committed whatever its status is, because the saga cannot take a commit back (ADR 98).
-    public boolean isReopened() {
-        return state.isReopened;
-    }
-
-    @Internal
-    public void setCorrected(boolean isCorrected) {
-        revision.edit(Change.INTERNAL).isCorrected = isCorrected;
-    }
-
-    /// Returns whether the books have taken the order's sale back until its missing money arrives.
-    /// That happens to an order which cannot be reopened.
-    public boolean isCorrected() {
-        return state.isCorrected;
-    }
-
-    @Internal
-    public void reinstateAs(OrderId successor) {
-        revision.edit().reinstatedAs = successor;
-    }
-
     /// Moves the payment deadline. It also moves while a payment is under way, so that the customer
     /// has the extra time if that payment fails.
     @Internal
@@ -322,92 +190,25 @@ public final class Order {
         move(state.status, state.status == OrderStatus.NOTPAYED ? deadline : state.dueAt);
     }
 
-    /// Sets or clears the hold. An order that was paid with a test payment always keeps that hold.
-    ///
-    /// @param why null to clear the hold
-    @Internal
-    public void setHold(@Nullable FulfilmentHold why) {
-        revision.edit().hold = state.hold == FulfilmentHold.TEST_PAYMENT ? state.hold : why;
-    }
-
-    @Internal
-    public void setShort(boolean isShort) {
-        revision.edit().isShort = isShort;
-        wakeIfDecided();
-    }
-
-    public boolean isShort() {
-        return state.isShort;
-    }
-
-    @Internal
-    public void setInDoubt(boolean inDoubt) {
-        revision.edit(Change.BY_AUDIT).inDoubt = inDoubt;
-    }
-
     @Internal
     public void setBill(Bill next) {
         revision.edit().bill = next;
         wakeIfDecided();
     }
 
-    @Internal
-    public void setOfflinePayment(OfflinePayment next) {
-        revision.edit().offlinePayment = next;
-        wakeIfDecided();
-    }
-
     /// Lets the timer start the payment as soon as the recorded money is enough, and end a reopened
     /// order as soon as its bottles are gone, whichever change has made it so.
-    private void wakeIfDecided() {
-        if (isCovered() || hasLostItsBottles()) {
+    @Internal
+    public void wakeIfDecided() {
+        var offline = offline();
+        if (offline.isCovered() || offline.hasLostItsBottles()) {
             setDueAt(revision.now());
         }
     }
 
     @Internal
-    public void setBasis(BillingBasis next) {
-        revision.edit().basis = next;
-    }
-
-    @Internal
-    public void keepForBox(long amount) {
-        revision.edit().keptForBox = amount;
-    }
-
-    @Internal
-    public void countDeadlineFrom(Instant time) {
-        revision.edit(Change.INTERNAL).deadlineCountsFrom = time;
-    }
-
-    @Internal
-    public void markRefunded() {
-        revision.edit().refunded = true;
-    }
-
-    // The customer.
-
-    void acceptTerms(String termsVersion) {
-        var was = state.checkout;
-        revision.edit(Change.INTERNAL).checkout =
-                new Checkout(
-                        was.couponCode(),
-                        termsVersion,
-                        was.confirmedAge(),
-                        was.traceparent(),
-                        was.placedBy());
-    }
-
-    @Internal
-    public void confirmAge(int age) {
-        var was = state.checkout;
-        revision.edit(Change.INTERNAL).checkout =
-                new Checkout(
-                        was.couponCode(),
-                        was.termsVersion(),
-                        age,
-                        was.traceparent(),
-                        was.placedBy());
+    public void setCheckout(Checkout next) {
+        revision.edit(Change.INTERNAL).checkout = next;
     }
 
     void erasePersonalData() {
@@ -425,7 +226,8 @@ public final class Order {
         wakeIfDecided();
     }
 
-    private void require(OrderStatus expected) {
+    @Internal
+    public void require(OrderStatus expected) {
         if (state.status != expected) {
             throw new IllegalStateException(id() + " is " + state.status + ", not " + expected);
         }
@@ -484,23 +286,6 @@ public final class Order {
         return lines().stream().mapToInt(LineItem::quantity).reduce(0, Math::addExact);
     }
 
-    /// Returns whether units were taken out of the order that are not for sale again.
-    public boolean hasWrittenOff() {
-        return lines().stream().anyMatch(line -> line.writtenOff() > 0);
-    }
-
-    /// Returns the units that each line keeps out of the stock, with those that it has written off.
-    /// This is null until product-service has settled a part of the order, and only falls.
-    public @Nullable List<Integer> unitsKept() {
-        return state.unitsKept;
-    }
-
-    /// Returns [#unitsKept()] of one of its lines.
-    public @Nullable Integer unitsKept(LineItem line) {
-        var kept = state.unitsKept;
-        return kept == null ? null : kept.get(lines().indexOf(bill().lineOf(line.productId())));
-    }
-
     /// Returns the item of an offer from whose allotment a line draws, or null for the shelf.
     public @Nullable SaleId itemOf(LineItem line) {
         return line.itemId() == null ? saleId() : line.itemId();
@@ -533,16 +318,6 @@ public final class Order {
 
     public int minimumBottles() {
         return placement.terms().minimumBottles();
-    }
-
-    /// Returns the bottles below which the customer can only cancel the whole order. Bottles that
-    /// the shop has taken out go on counting towards the minimum of its offer.
-    public int bottlesToKeep() {
-        var takenOut =
-                Bottles.sum(
-                        state.basis.lines(),
-                        it -> bill().lineOf(it.productId()).withUnits(it.shopsFault()).bottles());
-        return Math.clamp((long) minimumBottles() - takenOut.count(), 0, bottles().count());
     }
 
     public Checkout checkout() {
@@ -627,65 +402,6 @@ public final class Order {
         return state.offlinePayment;
     }
 
-    public boolean awaitsOfflinePayment() {
-        return state.offlinePayment != null && awaitsPayment();
-    }
-
-    public boolean paysAtPickup() {
-        return state.offlinePayment != null
-                && state.offlinePayment.method() == PaymentMethod.AT_PICKUP;
-    }
-
-    /// Returns whether product-service has yet to confirm the deadline of an offline payment.
-    public boolean awaitsLongerHold() {
-        return state.offlinePayment != null
-                && awaitsPayment()
-                && state.offlinePayment
-                        .keptUntil()
-                        .isAfter(Objects.requireNonNull(state.paymentDueAt));
-    }
-
-    /// Returns whether the order is NOTPAYED although staff have recorded enough money.
-    public boolean isCovered() {
-        return state.offlinePayment != null
-                && state.status == OrderStatus.NOTPAYED
-                && amountToCover() == 0;
-    }
-
-    /// Returns whether the till has sold the bottles of a reopened order.
-    boolean hasLostItsBottles() {
-        return state.isReopened && state.isShort && state.status == OrderStatus.NOTPAYED;
-    }
-
-    public long amountToCover() {
-        return Math.max(0, total() - Objects.requireNonNull(state.offlinePayment).received());
-    }
-
-    /// Returns the recorded money beyond the order's payment, in minor units. It is negative if an
-    /// entry that has paid the order was withdrawn, and 0 while the money may still become its
-    /// payment.
-    public long moneyBalance() {
-        var offline = state.offlinePayment;
-        return offline == null
-                        || state.status.isUndecided()
-                        || (awaitsPayment() && offline.used() == 0)
-                ? 0
-                : offline.received() - offline.used();
-    }
-
-    /// Returns what the customer still has to pay at pick-up or by transfer, in minor units.
-    public long moneyMissing() {
-        return state.offlinePayment != null && state.status == OrderStatus.NOTPAYED
-                ? amountToCover()
-                : Math.max(0, -moneyBalance());
-    }
-
-    /// Returns the money that came too late or was too much, in minor units. Staff have to give it
-    /// back.
-    public long surplus() {
-        return Math.max(0, moneyBalance());
-    }
-
     public @Nullable FulfilmentHold hold() {
         if (state.hold != null || !state.status.isPaid()) {
             return state.hold;
@@ -696,12 +412,16 @@ public final class Order {
         if (state.isShort && state.status.isInShop()) {
             return FulfilmentHold.SHORT;
         }
-        return moneyMissing() > 0 ? FulfilmentHold.UNPAID : null;
+        return offline().moneyMissing() > 0 ? FulfilmentHold.UNPAID : null;
     }
 
     /// Returns the hold that the order has apart from any doubt, and from missing bottles or money.
     public @Nullable FulfilmentHold storedHold() {
         return state.hold;
+    }
+
+    public boolean isShort() {
+        return state.isShort;
     }
 
     /// Returns whether neither bottles nor money may leave the shop for this order, because its
@@ -710,24 +430,9 @@ public final class Order {
         return state.inDoubt;
     }
 
-    public BillingBasis basis() {
-        return state.basis;
-    }
-
-    /// Returns what this cancelled order pays for the delivery of the rest of its box, in minor
-    /// units.
-    public long keptForBox() {
-        return state.keptForBox;
-    }
-
-    /// Returns the units that were paid for, or nothing if none of them were refunded.
-    public List<LineItem> linesBought() {
-        return state.basis.hasRefundedUnits()
-                ? lines().stream()
-                        .map(it -> it.withUnits(state.basis.lineOf(it.productId()).bought()))
-                        .filter(it -> it.quantity() > 0)
-                        .toList()
-                : List.of();
+    /// Returns when the winner of a ballot was mailed; null before that, and for other orders.
+    public @Nullable Instant toldAt() {
+        return state.toldAt;
     }
 
     public @Nullable Instant deadlineCountsFrom() {
@@ -736,14 +441,6 @@ public final class Order {
 
     public @Nullable OrderId replaces() {
         return state.replaces;
-    }
-
-    public @Nullable OrderId reinstates() {
-        return state.reinstates;
-    }
-
-    public @Nullable OrderId reinstatedAs() {
-        return state.reinstatedAs;
     }
 
     /// A member of staff, with the name at that time.

@@ -106,7 +106,7 @@ public final class OrderBatch {
 
     /// The order gets today's conditions, unless it reinstates one that had others.
     public void place(Order order) {
-        if (order.reinstates() == null) {
+        if (order.offline().reinstates() == null) {
             order.agree(settings.conditions(order.fulfilment()));
         }
         add(order);
@@ -289,11 +289,11 @@ public final class OrderBatch {
     /// Records that the stock has all units back that this order does not keep.
     @Internal
     public void partIsBack(Order order) {
-        order.countUnitsKept();
+        order.billing().countUnitsKept();
         partlyReturned.add(order);
     }
 
-    /// Returns the orders whose [Order#unitsKept] were counted anew.
+    /// Returns the orders whose kept units were counted anew.
     public List<Order> partlyReturned() {
         return partlyReturned;
     }

@@ -71,7 +71,7 @@ public final class OrderEvents {
     /// any more, so it is asked to cancel.
     public static OrderEvent ended(Order order, @Nullable String note) {
         var kept = order.cancellation();
-        return order.status() == OrderStatus.TIMEOUT && !order.isReopened()
+        return order.status() == OrderStatus.TIMEOUT && !order.offline().isReopened()
                 ? new PaymentTimedOut(
                         order.id(), order.version(), Objects.requireNonNull(order.paymentDueAt()))
                 : cancelRequested(
@@ -141,7 +141,7 @@ public final class OrderEvents {
                 order.total(),
                 order.updatedAt(),
                 purchase,
-                order.isReopened() ? Boolean.TRUE : null);
+                order.offline().isReopened() ? Boolean.TRUE : null);
     }
 
     /// @param order may be newer than the adjustment
@@ -164,7 +164,7 @@ public final class OrderEvents {
                 order.total(),
                 order.updatedAt(),
                 ifPositive(adjustment.repriced()),
-                order.basis().couponLapsed());
+                order.billing().basis().couponLapsed());
     }
 
     /// @param adjustment that the refund is for; null for the refund of an order that has ended
@@ -189,16 +189,18 @@ public final class OrderEvents {
                 isEnded ? List.of() : priced(order.linesLeft()),
                 ifPositive(
                         adjustment == null
-                                ? order.keptForBox() - order.bill().deliveryCost()
+                                ? order.billing().keptForBox() - order.bill().deliveryCost()
                                 : adjustment.repriced()),
                 adjustment == null ? null : ifPositive(adjustment.retained()),
                 ifPositive(
                         adjustment == null
                                 ? Math.min(
                                         refund.amount(),
-                                        order.bill().deliveryCost() - order.keptForBox())
+                                        order.bill().deliveryCost() - order.billing().keptForBox())
                                 : adjustment.delivery()),
-                order.basis().hasRefundedUnits() ? priced(order.linesBought()) : null);
+                order.billing().basis().hasRefundedUnits()
+                        ? priced(order.billing().linesBought())
+                        : null);
     }
 
     public static @Nullable Long ifPositive(long amount) {

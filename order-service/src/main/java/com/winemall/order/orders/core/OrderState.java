@@ -4,6 +4,7 @@ import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.core.billing.Bill;
 import com.winemall.order.orders.core.billing.BillingBasis;
+import com.winemall.order.orders.core.billing.LineItem;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
 import com.winemall.order.orders.core.fulfilment.FulfilmentHold;
 import com.winemall.order.orders.core.fulfilment.Pickup;
@@ -18,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 /// The part of an order that changes. The fields are public so that a stored order can be restored.
 /// Afterwards only its [Order] has this object, and only the rules change it.
 ///
-/// A new field needs a line here, an accessor in [Order] or `Handover`, and two lines in
-/// `OrderRows`.
+/// A new field needs a line here, an accessor in [Order] or in the view of its subject, and two
+/// lines in `OrderRows`.
 public final class OrderState {
 
     public Checkout checkout;
@@ -90,12 +91,12 @@ public final class OrderState {
     /// Whether all money was refunded after the order had left the shop.
     public boolean refunded;
 
-    /// See [Order#unitsKept].
+    /// See `BillingState.unitsKept`.
     public @Nullable List<Integer> unitsKept;
 
     public BillingBasis basis = BillingBasis.NONE;
 
-    /// See [Order#keptForBox].
+    /// See `BillingState.keptForBox`.
     public long keptForBox;
 
     /// When units were last taken out of the paid order. This is null again once staff have
@@ -108,10 +109,10 @@ public final class OrderState {
     /// The order whose bottles this one replaces at no charge.
     public @Nullable OrderId replaces;
 
-    /// See [Order#isReopened].
+    /// See `OfflinePaymentState.isReopened`.
     public boolean isReopened;
 
-    /// See [Order#isCorrected].
+    /// See `OfflinePaymentState.isCorrected`.
     public boolean isCorrected;
 
     /// The lapsed order whose late money this one got. See `ReinstatementRules`.
@@ -126,5 +127,13 @@ public final class OrderState {
         this.status = status;
         this.version = version;
         this.updatedAt = updatedAt;
+    }
+
+    /// Returns the state of a new order, about which the saga has yet to decide.
+    public static OrderState pending(
+            List<LineItem> lines, Checkout checkout, OrderTimes times, Instant now) {
+        var state = new OrderState(checkout, new Bill(lines, 0, 0, 0), OrderStatus.PENDING, 1, now);
+        state.dueAt = now.plus(times.outcomeTimeout());
+        return state;
     }
 }

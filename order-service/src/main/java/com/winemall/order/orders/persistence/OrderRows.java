@@ -68,7 +68,7 @@ final class OrderRows {
                             column("origin", "text", Order::origin),
                             column("sale_id", "uuid", Order::saleId),
                             column("replaces", "uuid", Order::replaces),
-                            column("reinstates", "uuid", Order::reinstates),
+                            column("reinstates", "uuid", it -> it.offline().reinstates()),
                             column("direct_payment", "jsonb", it -> json(it.offlinePayment())),
                             column("wait_until", "timestamptz", Order::waitUntil),
                             column(
@@ -113,10 +113,10 @@ final class OrderRows {
                             column("told_at", "timestamptz", Order::toldAt),
                             column("payment_due_at", "timestamptz", Order::paymentDueAt),
                             column("direct_payment", "jsonb", it -> json(it.offlinePayment())),
-                            column("money_balance", "bigint", Order::moneyBalance),
-                            column("is_reopened", "boolean", Order::isReopened),
-                            column("is_corrected", "boolean", Order::isCorrected),
-                            column("reinstated_as", "uuid", Order::reinstatedAs),
+                            column("money_balance", "bigint", it -> it.offline().moneyBalance()),
+                            column("is_reopened", "boolean", it -> it.offline().isReopened()),
+                            column("is_corrected", "boolean", it -> it.offline().isCorrected()),
+                            column("reinstated_as", "uuid", it -> it.offline().reinstatedAs()),
                             column("position", "integer", Order::position),
                             column(
                                     "cancel_reason",
@@ -165,9 +165,9 @@ final class OrderRows {
                                     "deadline_counts_from",
                                     "timestamptz",
                                     Order::deadlineCountsFrom),
-                            column("kept_for_box", "bigint", Order::keptForBox),
+                            column("kept_for_box", "bigint", it -> it.billing().keptForBox()),
                             column("refunded", "boolean", Order::isRefunded),
-                            column("units_kept", "jsonb", it -> json(it.unitsKept())),
+                            column("units_kept", "jsonb", it -> json(it.billing().unitsKept())),
                             column("pickup", "jsonb", it -> json(it.handover().pickup())),
                             column("received_at", "timestamptz", it -> it.handover().receivedAt()),
                             column("hold", "text", Order::storedHold),
@@ -300,7 +300,9 @@ final class OrderRows {
     }
 
     private static @Nullable String basisJson(Order order) {
-        return order.basis().equals(BillingBasis.NONE) ? null : json(order.basis());
+        return order.billing().basis().equals(BillingBasis.NONE)
+                ? null
+                : json(order.billing().basis());
     }
 
     private static List<String> withdrawnNumbers(ResultSet row) throws SQLException {

@@ -137,7 +137,7 @@ class DirectPaymentController {
         if (isOwn(order, caller)) {
             payers.paying(order, caller.mailbox());
         }
-        return OrderView.of(order.awaitsLongerHold() ? awaitHold(order) : order, caller);
+        return OrderView.of(order.offline().awaitsLongerHold() ? awaitHold(order) : order, caller);
     }
 
     private Choice choiceOf(PaymentMethodChoice body) {
@@ -182,9 +182,9 @@ class DirectPaymentController {
     }
 
     private Order awaitHold(Order before) {
-        watchers.await(before, it -> !it.awaitsLongerHold(), timeouts.payment());
+        watchers.await(before, it -> !it.offline().awaitsLongerHold(), timeouts.payment());
         var order = orders.find(before.id()).orElseThrow();
-        if (order.awaitsLongerHold()) {
+        if (order.offline().awaitsLongerHold()) {
             throw new ProblemException(
                     CommonProblem.SERVICE_UNAVAILABLE,
                     "The bottles are not held for longer yet. Repeat this call");

@@ -115,18 +115,18 @@ public record OrderView(
                 order.status(),
                 order.reason(),
                 order.linesLeft().stream().map(LineView::of).toList(),
-                order.basis().hasRefundedUnits() ? BoughtLine.allOf(order) : null,
+                order.billing().basis().hasRefundedUnits() ? BoughtLine.allOf(order) : null,
                 order.checkout().couponCode(),
                 order.bill().subtotal(),
                 order.bill().discount(),
                 order.bill().deliveryCost(),
                 order.total(),
-                order.keptForBox() == 0 ? null : order.keptForBox(),
+                order.billing().keptForBox() == 0 ? null : order.billing().keptForBox(),
                 order.paymentDueAt(),
                 OfflinePaymentView.of(order, showsBooks),
                 order.position(),
                 order.saleId(),
-                order.bottlesToKeep() == 0 ? null : order.bottlesToKeep(),
+                order.billing().bottlesToKeep() == 0 ? null : order.billing().bottlesToKeep(),
                 ShipmentView.of(order.handover().shipment()),
                 order.fulfilment(),
                 PickupView.of(order.handover().pickup()),
@@ -140,7 +140,7 @@ public record OrderView(
                 order.handover().packedAt(),
                 order.handover().boxId(),
                 order.status().isInShop() ? order.handover().contentsChangedAt() : null,
-                order.basis().couponLapsed() ? true : null,
+                order.billing().basis().couponLapsed() ? true : null,
                 order.replaces(),
                 order.isRefunded() ? true : null,
                 byStaff == null ? null : byStaff.message(),
@@ -175,12 +175,12 @@ public record OrderView(
                     : new OfflinePaymentView(
                             offline.method(),
                             offline.received(),
-                            order.moneyMissing(),
-                            order.surplus(),
+                            order.offline().moneyMissing(),
+                            order.offline().surplus(),
                             showsBooks ? offline.entries() : null,
                             (showsBooks && order.isInDoubt()) ? true : null,
-                            order.reinstates(),
-                            order.reinstatedAs());
+                            order.offline().reinstates(),
+                            order.offline().reinstatedAs());
         }
     }
 
@@ -275,14 +275,14 @@ public record OrderView(
             implements Titled {
 
         static List<BoughtLine> allOf(Order order) {
-            return order.linesBought().stream()
+            return order.billing().linesBought().stream()
                     .map(it ->
                             new BoughtLine(
                                     it.productId(),
                                     it.title(),
                                     it.unitPrice(),
                                     it.quantity(),
-                                    order.basis().lineOf(it.productId()).refunded(),
+                                    order.billing().basis().lineOf(it.productId()).refunded(),
                                     it.packSize()))
                     .toList();
         }

@@ -39,7 +39,7 @@ class OrdersInDoubt {
     public void holdThoseThatDiffer() {
         batches.changeAll(
                 differences.open(),
-                batch -> batch.all().forEach(it -> it.repairs().setInDoubt(true)));
+                batch -> batch.all().forEach(it -> it.holds().setInDoubt(true)));
     }
 
     /// Applies the state of the audit. All other orders are released, and their refunds go on. The
@@ -57,7 +57,7 @@ class OrdersInDoubt {
                 batch ->
                         batch.all()
                                 .forEach(it ->
-                                        it.repairs().setInDoubt(held.contains(it.order().id()))));
+                                        it.holds().setInDoubt(held.contains(it.order().id()))));
         concerned.stream().filter(it -> !held.contains(it)).forEach(refunds::lookNow);
     }
 }

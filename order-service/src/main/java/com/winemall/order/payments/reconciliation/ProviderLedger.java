@@ -8,7 +8,6 @@ import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.Orders;
 import com.winemall.order.orders.Payments;
 import com.winemall.order.orders.Refunds;
-import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.payments.Charge;
 import com.winemall.order.orders.core.payments.Payment;
 import com.winemall.order.orders.core.payments.PaymentMode;
@@ -237,7 +236,7 @@ class ProviderLedger implements Comparison {
     }
 
     private long keptForBox(OrderId order) {
-        return orders.find(order).map(Order::keptForBox).orElse(0L);
+        return orders.find(order).map(it -> it.billing().keptForBox()).orElse(0L);
     }
 
     /// Returns the sum of an order's refunds that the provider has not paid out: those that are

@@ -69,12 +69,12 @@ class OrderEntries implements OrderBatchListener {
                 .collect(
                         Collectors.toMap(
                                 line -> Objects.requireNonNull(order.itemOf(line)).value(),
-                                line -> Objects.requireNonNull(order.unitsKept(line))));
+                                line -> Objects.requireNonNull(order.billing().unitsKept(line))));
     }
 
     /// An order that has written off units keeps its admission, which is reduced to these units.
     private void release(Collection<Order> undone, Predicate<Order> which, String code) {
-        var released = references(undone, which.and(order -> !order.hasWrittenOff()));
+        var released = references(undone, which.and(order -> !order.billing().hasWrittenOff()));
         if (!released.isEmpty()) {
             admissions.release(released, code);
         }

@@ -92,7 +92,7 @@ class ReviewCalls extends LeasedJob<Reviews.Due> {
                     related,
                     batch ->
                             reviews.uncleared(related)
-                                    .forEach(id -> batch.get(id).fulfilment().holdForReview()));
+                                    .forEach(id -> batch.get(id).holds().holdForReview()));
         }
     }
 }

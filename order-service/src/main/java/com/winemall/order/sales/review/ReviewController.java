@@ -124,7 +124,7 @@ class ReviewController {
                         new OrderId(id),
                         it -> {
                             reviews.clear(it.order().id(), caller.name());
-                            return it.fulfilment().endReview();
+                            return it.holds().endReview();
                         });
         if (cleared.isEmpty()) {
             throw OrderProblem.notFound(id);

@@ -131,7 +131,7 @@ class Reviews implements OrderBatchListener, PayerListener, RetentionPolicyProvi
                         texts(orders, it -> MatchAttribute.addressOf(eventOf(it), addressOf(it))))
                 .param(
                         "paid",
-                        booleans(orders, it -> isPaid(it.status()) || it.awaitsOfflinePayment()))
+                        booleans(orders, it -> isPaid(it.status()) || it.offline().isAwaited()))
                 .param("now", utc(clock.instant()))
                 .update();
     }

@@ -311,7 +311,7 @@ class LockedOrderTest {
     }
 
     private static StoredOrder ready() {
-        return anOrder().paid().then(it -> it.fulfilment().ready(null, "012345"));
+        return anOrder().paid().then(it -> it.pickup().ready(null, "012345"));
     }
 
     private static StoredOrder aGrantedRequest() {
@@ -338,7 +338,7 @@ class LockedOrderTest {
     @Test
     void wine_that_a_deleted_account_would_collect_is_refunded() {
         var preparing = anOrder(Fulfilment.pickup(StoredOrder.STORE.id())).paid();
-        var ready = anOrder().paid().then(it -> it.fulfilment().ready(null, "123456"));
+        var ready = anOrder().paid().then(it -> it.pickup().ready(null, "123456"));
 
         var withoutChoice = anOrder().paid();
         withoutChoice.fulfilment =
@@ -366,7 +366,7 @@ class LockedOrderTest {
 
     @Test
     void a_packed_order_is_cancelled_only_by_staff() {
-        var stored = anOrder(StoredOrder.TO_ADDRESS).paid().then(it -> it.fulfilment().pack());
+        var stored = anOrder(StoredOrder.TO_ADDRESS).paid().then(it -> it.shipping().pack());
         var oneBottle = List.of(new OrderLine(StoredOrder.BAROLO, 1));
 
         stored.cancelled().assertUnchanged();

@@ -57,7 +57,7 @@ class OrderRevisionTest {
     void a_doubt_is_announced_and_keeps_the_time_of_the_last_change() {
         var it = anOrder().accepted().at(NOON.plusSeconds(1));
 
-        it.then(locked -> locked.repairs().setInDoubt(true));
+        it.then(locked -> locked.holds().setInDoubt(true));
 
         assertThat(it.order).extracting(Order::version, Order::updatedAt).containsExactly(3L, NOON);
         assertThat(it.batch.visiblyChangedOrders()).containsExactly(it.order);

@@ -163,7 +163,7 @@ class PossibleOrdersTest {
     private static List<Consumer<LockedOrder>> moneySteps(StoredOrder it) {
         List<Consumer<LockedOrder>> steps = new ArrayList<>();
         var id = new UUID(9, it.order.offlinePayment().entries().size());
-        for (long amount : List.of(1_000L, Math.max(1, it.order.moneyMissing()))) {
+        for (long amount : List.of(1_000L, Math.max(1, it.order.offline().moneyMissing()))) {
             var entry =
                     new OfflinePaymentRules.NewEntry(
                             id, MoneyEntry.Kind.RECEIVED, MoneyEntry.Means.CASH, amount, "Park");
@@ -187,7 +187,7 @@ class PossibleOrdersTest {
             steps.addAll(moneySteps(it));
         }
         if (it.order.status().isInShop() && it.order.hold() == null) {
-            steps.add(locked -> locked.fulfilment().setShort(true));
+            steps.add(locked -> locked.holds().setShort(true));
         }
         steps.addAll(
                 outcomes(it.order).stream()
@@ -233,15 +233,15 @@ class PossibleOrdersTest {
                 locked -> locked.adjustments().cancel(first, BY_CUSTOMER),
                 locked -> locked.fulfilment().choose(TO_ADDRESS),
                 locked -> locked.fulfilment().changeAddress(office.withNote("Ring twice"), true),
-                locked -> locked.fulfilment().pack(),
-                locked -> locked.fulfilment().unpack(),
-                locked -> locked.fulfilment().ready(null, "012345"),
-                locked -> locked.fulfilment().collect("012345", CUSTOMER, "Park"),
-                locked -> locked.fulfilment().ship(twoParcels),
-                locked -> locked.fulfilment().withdrawShipment(),
-                locked -> locked.fulfilment().deliver(),
-                locked -> locked.fulfilment().holdForReview(),
-                locked -> locked.fulfilment().endReview(),
+                locked -> locked.shipping().pack(),
+                locked -> locked.shipping().unpack(),
+                locked -> locked.pickup().ready(null, "012345"),
+                locked -> locked.pickup().collect("012345", CUSTOMER, "Park"),
+                locked -> locked.shipping().ship(twoParcels),
+                locked -> locked.shipping().withdrawShipment(),
+                locked -> locked.shipping().deliver(),
+                locked -> locked.holds().holdForReview(),
+                locked -> locked.holds().endReview(),
                 locked ->
                         locked.adjustments()
                                 .refund(new AdjustOrder(first, null, "cork", "Sorry.", true)),
@@ -368,7 +368,7 @@ class PossibleOrdersTest {
         if (order.status() == OrderStatus.NOTPAYED) {
             return offline.received() > 0 ? "a part" : "nothing";
         }
-        return "balance " + Long.signum(order.moneyBalance());
+        return "balance " + Long.signum(order.offline().moneyBalance());
     }
 
     private static Refund lastRefund(StoredOrder it) {

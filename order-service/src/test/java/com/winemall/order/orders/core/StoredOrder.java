@@ -346,8 +346,7 @@ public final class StoredOrder {
     }
 
     public StoredOrder delivered() {
-        return paid().then(it -> it.fulfilment().ship(PARCEL))
-                .then(it -> it.fulfilment().deliver());
+        return paid().then(it -> it.shipping().ship(PARCEL)).then(it -> it.shipping().deliver());
     }
 
     public StoredOrder cancelled() {

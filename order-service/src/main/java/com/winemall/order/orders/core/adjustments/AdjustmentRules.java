@@ -63,10 +63,11 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
         }
         boolean isCustomer = why.reason() == CancelReason.CUSTOMER_REQUEST;
         if (isCustomer
-                && Bottles.sum(split.rest(), LineItem::bottles).count() < order.bottlesToKeep()) {
+                && Bottles.sum(split.rest(), LineItem::bottles).count()
+                        < order.billing().bottlesToKeep()) {
             return notPossible(
                     "The offer has a minimum. Keep at least %d bottles, or cancel the whole order"
-                            .formatted(order.bottlesToKeep()));
+                            .formatted(order.billing().bottlesToKeep()));
         }
         var withdrawn = withdrawals().announcedAmong(split.removedUnits());
         var difference = without(split, withdrawn, isCustomer ? ReturnReason.CHANGED_MIND : null);

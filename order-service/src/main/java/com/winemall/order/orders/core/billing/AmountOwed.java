@@ -29,7 +29,7 @@ public record AmountOwed(Bill bill, long deducted) {
                                                 owed.member(it.id()).bill(),
                                                 it.status().isEnded()
                                                         ? 0
-                                                        : it.basis().deducted())));
+                                                        : it.billing().basis().deducted())));
     }
 
     /// For a paid order, this is its payment less all its refunds.

@@ -45,8 +45,8 @@ public record BillingRules(Order order, OrderBatch batch) {
                         isCustomersChoice
                                 ? member.without(units, units)
                                 : member.without(units, List.of()).with(member.bill().emptied()));
-        order.setBasis(after.member(order.id()).basis());
-        order.keepForBox(after.member(order.id()).bill().total());
+        order.billing().setBasis(after.member(order.id()).basis());
+        order.billing().keepForBox(after.member(order.id()).bill().total());
         settleOthers(before, after);
     }
 
@@ -70,9 +70,9 @@ public record BillingRules(Order order, OrderBatch batch) {
     }
 
     public void store(BoxMember owed) {
-        order.setBasis(owed.basis());
+        order.billing().setBasis(owed.basis());
         if (order.status().isEnded()) {
-            order.keepForBox(owed.bill().total());
+            order.billing().keepForBox(owed.bill().total());
         } else {
             order.setBill(owed.bill());
         }
@@ -90,8 +90,8 @@ public record BillingRules(Order order, OrderBatch batch) {
             var payment = Objects.requireNonNull(batch.payments.find(order));
             if (order.status().hasLeft()
                     && amount == payment.rest()
-                    && !order.basis().keepsUnitsWithoutGoodwill()) {
-                order.markRefunded();
+                    && !order.billing().basis().keepsUnitsWithoutGoodwill()) {
+                order.billing().markRefunded();
             }
             batch.payments.put(payment.partlyRefunded(amount, batch.now));
             new RefundRules(order, batch).request(id.value(), amount);

@@ -22,13 +22,13 @@ public record BoxMember(OrderId id, Stage stage, BillingBasis basis, Bill bill, 
 
     public static BoxMember of(Order order) {
         var status = order.status();
-        var basis = order.basis().completedBy(order.bill());
+        var basis = order.billing().basis().completedBy(order.bill());
         if (status.isEnded()) {
             return new BoxMember(
                     order.id(),
                     basis.hasRefundedUnits() ? Stage.PAID : Stage.FIXED,
                     basis,
-                    order.bill().emptied().withDeliveryCost(order.keptForBox()));
+                    order.bill().emptied().withDeliveryCost(order.billing().keptForBox()));
         }
         var unpaid = status == OrderStatus.NOTPAYED ? Stage.UNPAID : Stage.FIXED;
         return new BoxMember(

@@ -5,6 +5,7 @@ import com.winemall.order.orders.core.Internal;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderBatch;
 import com.winemall.order.orders.core.OrderEvents;
+import com.winemall.order.orders.core.OrderRevision.Change;
 import com.winemall.order.orders.core.OrderStatus;
 import com.winemall.order.orders.core.deadlines.ExtensionRules.Outcome;
 import com.winemall.order.orders.core.fulfilment.FulfilmentHold;
@@ -15,7 +16,6 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /// Moves the deadline to pay or to collect an order if its customer cannot use the time, or if
 /// staff give more. A deadline never moves back, because its customer has been told.
@@ -30,7 +30,7 @@ public record DeadlineRules(Order order, OrderBatch batch) {
     /// Notes when the winner of a ballot was mailed. Only the first report counts.
     public void told(Instant at) {
         if (order.toldAt() == null) {
-            order.setToldAt(at);
+            order.revision().edit(Change.INTERNAL).toldAt = at;
             skipClosedDays();
             followMail();
         }
@@ -81,7 +81,7 @@ public record DeadlineRules(Order order, OrderBatch batch) {
         if (!closed.lastEnd().isAfter(since)) {
             return false;
         }
-        order.countDeadlineFrom(closed.lastEnd());
+        countFrom(closed.lastEnd());
         var deadline = deadline();
         var later = closed.postpone(deadline, since);
         boolean moves =
@@ -112,7 +112,7 @@ public record DeadlineRules(Order order, OrderBatch batch) {
             return new Outcome.OutOfRange(deadline(), latest);
         }
         moveTo(later);
-        return isReady || order.isReopened()
+        return isReady || order.offline().isReopened()
                 ? new Outcome.Extended(order)
                 : new Outcome.Unanswered(order);
     }
@@ -127,7 +127,7 @@ public record DeadlineRules(Order order, OrderBatch batch) {
     @Internal
     public Instant startUntil(Instant end) {
         var closed = batch.closedDays();
-        order.countDeadlineFrom(Collections.max(List.of(batch.now, closed.lastEnd())));
+        countFrom(Collections.max(List.of(batch.now, closed.lastEnd())));
         return closed.postpone(end, batch.now);
     }
 
@@ -141,24 +141,8 @@ public record DeadlineRules(Order order, OrderBatch batch) {
                 || order.hold() == FulfilmentHold.IN_DOUBT;
     }
 
-    /// Sets or clears the order's hold. If the order can be collected again after that, its
-    /// customer has the whole time to collect it again.
-    @Internal
-    public void setHold(@Nullable FulfilmentHold hold) {
-        changeHold(() -> order.setHold(hold));
-    }
-
-    /// Has the same effect on the time to collect as [#setHold].
-    @Internal
-    public void setInDoubt(boolean inDoubt) {
-        changeHold(() -> order.setInDoubt(inDoubt));
-    }
-
-    @Internal
-    public void setShort(boolean isShort) {
-        changeHold(() -> order.setShort(isShort));
-    }
-
+    /// Makes a change that may start or end a hold. If the order can be collected again after that,
+    /// its customer has the whole time to collect it again.
     @Internal
     public void changeHold(Runnable change) {
         boolean wasSuspended = isSuspended();
@@ -171,6 +155,10 @@ public record DeadlineRules(Order order, OrderBatch batch) {
         } else {
             order.setDueAt(deadline());
         }
+    }
+
+    private void countFrom(Instant time) {
+        order.revision().edit(Change.INTERNAL).deadlineCountsFrom = time;
     }
 
     private Instant deadline() {

@@ -79,7 +79,7 @@ public record ExtensionRules(Order order, OrderBatch batch) {
 
     private void askForHold(PaymentExtension extension, boolean despiteQueue) {
         batch.extensions.put(extension);
-        if (order.isReopened()) {
+        if (order.offline().isReopened()) {
             // Committed stock does not expire, so product-service has nothing to extend.
             answered(
                     new HoldExtended(
@@ -111,12 +111,12 @@ public record ExtensionRules(Order order, OrderBatch batch) {
         switch (reply) {
             case HoldExtended(_, _, var heldUntil) -> {
                 batch.extensions.put(request.grant());
-                boolean isForOfflinePayment = order.awaitsLongerHold();
+                boolean isForOfflinePayment = order.offline().awaitsLongerHold();
                 order.extend(request.paymentDueAt());
                 batch.publish(
                         new PaymentExtended(
                                 order.id(), order.version(), request.paymentDueAt(), heldUntil));
-                if (isForOfflinePayment && !order.awaitsLongerHold()) {
+                if (isForOfflinePayment && !order.offline().awaitsLongerHold()) {
                     new OfflinePaymentRules(order, batch).announce();
                 }
             }

@@ -39,7 +39,7 @@ public record BoxRules(Order order, OrderBatch batch) {
         if (order.status() != OrderStatus.NOTPAYED) {
             return new Outcome.WrongStatus(order);
         }
-        if (order.paysAtPickup()) {
+        if (order.offline().paysAtPickup()) {
             return new Outcome.NotForDelivery(order);
         }
         var destination = first.fulfilment();
@@ -131,11 +131,11 @@ public record BoxRules(Order order, OrderBatch batch) {
     /// Packs the paid orders of the box. One that is on hold stays out, and is sent later.
     public Outcome pack() {
         var others = companions();
-        return onHold(others).orElseGet(() -> forAll(others, FulfilmentRules::pack));
+        return onHold(others).orElseGet(() -> forAll(others, ShippingRules::pack));
     }
 
     public Outcome unpack() {
-        return forAll(companions(), FulfilmentRules::unpack);
+        return forAll(companions(), ShippingRules::unpack);
     }
 
     /// An order that shares its box is shipped only when all of the box is marked as packed,
@@ -165,15 +165,15 @@ public record BoxRules(Order order, OrderBatch batch) {
         if (order.status() == OrderStatus.SHIPPING && others.stream().anyMatch(Order::isRefunded)) {
             return new Outcome.Refunded();
         }
-        return forAll(others, FulfilmentRules::withdrawShipment);
+        return forAll(others, ShippingRules::withdrawShipment);
     }
 
     public Outcome deliver() {
-        return forAll(companions(), FulfilmentRules::deliver);
+        return forAll(companions(), ShippingRules::deliver);
     }
 
     public Outcome withdrawDelivery() {
-        return forAll(companions(), FulfilmentRules::withdrawDelivery);
+        return forAll(companions(), ShippingRules::withdrawDelivery);
     }
 
     /// Returns whether this cancellation would refund the delivery cost of a box that still has
@@ -199,7 +199,7 @@ public record BoxRules(Order order, OrderBatch batch) {
         }
         for (var other : batch.othersInBoxOf(order)) {
             if (other.status() == OrderStatus.PREPARING) {
-                rulesOf(other).unpack();
+                new ShippingRules(other, batch).unpack();
             } else if (wasGivenUp && other.status() == OrderStatus.NOTPAYED) {
                 takeOut(other);
             }
@@ -226,11 +226,11 @@ public record BoxRules(Order order, OrderBatch batch) {
     /// The others have this order's status, address and shipment, so a step that this order can
     /// take is possible for them, too. The exception is one that was refunded on its way, and keeps
     /// its old numbers.
-    private Outcome forAll(List<Order> others, Function<FulfilmentRules, Outcome> step) {
-        var outcome = step.apply(rulesOf(order));
+    private Outcome forAll(List<Order> others, Function<ShippingRules, Outcome> step) {
+        var outcome = step.apply(new ShippingRules(order, batch));
         if (outcome instanceof Outcome.Done) {
             for (var other : others) {
-                var its = step.apply(rulesOf(other));
+                var its = step.apply(new ShippingRules(other, batch));
                 if (!(its instanceof Outcome.Done || its instanceof Outcome.Refunded)) {
                     throw new IllegalStateException(
                             other.id()

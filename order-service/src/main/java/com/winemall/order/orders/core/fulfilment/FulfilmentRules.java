@@ -1,15 +1,7 @@
 package com.winemall.order.orders.core.fulfilment;
 
 import com.winemall.contracts.Bottles;
-import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.DeliveryRate;
-import com.winemall.contracts.order.OrderEvent;
-import com.winemall.contracts.order.OrderEvent.DeliveryWithdrawn;
-import com.winemall.contracts.order.OrderEvent.OrderCollected;
-import com.winemall.contracts.order.OrderEvent.OrderDelivered;
-import com.winemall.contracts.order.OrderEvent.ReadinessWithdrawn;
-import com.winemall.contracts.order.OrderEvent.ShipmentWithdrawn;
-import com.winemall.contracts.order.OrderEvent.StoreMoved;
 import com.winemall.order.orders.core.Internal;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderBatch;
@@ -17,17 +9,12 @@ import com.winemall.order.orders.core.OrderEvents;
 import com.winemall.order.orders.core.OrderStatus;
 import com.winemall.order.orders.core.billing.Bill;
 import com.winemall.order.orders.core.billing.BoxMember;
-import com.winemall.order.orders.core.deadlines.DeadlineRules;
 import com.winemall.order.orders.core.offlinepayments.OfflinePaymentRules;
-import com.winemall.order.orders.core.returns.ReplacementRules;
-import com.winemall.settings.PickupOffer.PickupStore;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/// How an order reaches its customer: in a store or by a carrier. Several orders can share a box,
-/// so the steps of a parcel are taken through [BoxRules].
+/// Decides where an order goes: to a store or to an address. [ShippingRules] and [PickupRules] take
+/// it there, unless [HoldRules] keeps it in the shop. All of them answer with an [Outcome].
 public record FulfilmentRules(Order order, OrderBatch batch) {
 
     /// Sets pick-up or delivery after the order was placed. Orders of sales, and orders that waited
@@ -45,20 +32,21 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
         if (order.status() != OrderStatus.NOTPAYED) {
             return new Outcome.WrongStatus(order);
         }
-        if (order.paysAtPickup() && wanted.type() == Fulfilment.Type.DELIVERY) {
+        if (order.offline().paysAtPickup() && wanted.type() == Fulfilment.Type.DELIVERY) {
             return new Outcome.NotForDelivery(order);
         }
         if (isTooCheapWith(wanted)) {
             return new Outcome.TooCheap();
         }
         boolean changesStore =
-                order.paysAtPickup()
+                order.offline().paysAtPickup()
                         && order.handover().code() != null
                         && !wanted.equals(order.fulfilment());
         long deliveryCost = deliveryCostWith(wanted);
         order.setDeliveryRate(settings().rateFor(order, wanted));
         order.handover().choose(wanted, deliveryCost);
-        order.setBasis(order.basis().withSent(settings().chargesDelivery(wanted)));
+        order.billing()
+                .setBasis(order.billing().basis().withSent(settings().chargesDelivery(wanted)));
         if (changesStore) {
             new OfflinePaymentRules(order, batch).storeChanged();
         }
@@ -95,7 +83,7 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
         if (!isPaid && status != OrderStatus.NOTPAYED && status != OrderStatus.BACKORDERED) {
             return new Outcome.WrongStatus(order);
         }
-        if (!canReachItsCustomerBy(Fulfilment.Type.DELIVERY)) {
+        if (!settings().canReachCustomerBy(order, Fulfilment.Type.DELIVERY)) {
             return new Outcome.NotForDelivery(order);
         }
         if (order.fulfilment() == null
@@ -118,9 +106,10 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
             return new Outcome.ZoneIsFixed();
         }
         order.handover().changeAddress(wanted);
-        return isPaid
-                ? done(OrderEvents.addressChanged(order, byStaff, batch.settings))
-                : new Outcome.Done(order);
+        if (isPaid) {
+            batch.publish(OrderEvents.addressChanged(order, byStaff, batch.settings));
+        }
+        return new Outcome.Done(order);
     }
 
     /// An address can be corrected within its country, even if the shop has stopped sending there.
@@ -165,277 +154,8 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
         return isPaid && order.fulfilment() != null && !order.handover().goesToCountryOf(wanted);
     }
 
-    /// Records that the box has what the order says, and makes the address final, so that its label
-    /// can be printed. An order without an address can only be packed to confirm changed contents.
-    public Outcome pack() {
-        if (order.status().isInShop()
-                && order.hold() == null
-                && order.handover().contentsChangedAt() != null) {
-            order.handover().markContentsChecked();
-            if (order.fulfilment() == null || !canReachItsCustomerBy(Fulfilment.Type.DELIVERY)) {
-                return new Outcome.Done(order);
-            }
-        }
-        if (!canReachItsCustomerBy(Fulfilment.Type.DELIVERY)) {
-            return new Outcome.NotForDelivery(order);
-        }
-        if (order.status() != OrderStatus.PREPARING) {
-            return new Outcome.WrongStatus(order);
-        }
-        if (order.hold() != null) {
-            return new Outcome.OnHold(order.hold());
-        }
-        if (order.fulfilment() == null) {
-            return new Outcome.NoAddress();
-        }
-        if (order.handover().packedAt() == null) {
-            order.handover().setPacked(true);
-        }
-        return new Outcome.Done(order);
-    }
-
-    public Outcome unpack() {
-        if (order.status() != OrderStatus.PREPARING) {
-            return new Outcome.WrongStatus(order);
-        }
-        if (order.handover().packedAt() != null) {
-            order.handover().setPacked(false);
-        }
-        return new Outcome.Done(order);
-    }
-
-    /// @param at the store; if null, the store that the customer chose, or else the first store
-    /// @param code that the customer has to show, unless the customer already has one
-    public Outcome ready(@Nullable StoreId at, String code) {
-        if (!canReachItsCustomerBy(Fulfilment.Type.PICKUP)) {
-            return new Outcome.NotForPickup(order);
-        }
-        if (order.status() != OrderStatus.PREPARING) {
-            return new Outcome.WrongStatus(order);
-        }
-        var obstacle = whyNotGivenOut();
-        if (obstacle != null) {
-            return obstacle;
-        }
-        var wanted = order.fulfilment();
-        var store =
-                settings().store(at == null && wanted != null ? wanted.storeId() : at).orElse(null);
-        if (store == null) {
-            return new Outcome.UnknownStore();
-        }
-        order.handover()
-                .makeReady(
-                        new Pickup(
-                                store.id(),
-                                Objects.requireNonNullElse(order.handover().code(), code),
-                                deadlines().startTimeToCollect()));
-        return done(OrderEvents.ready(order, store, false));
-    }
-
-    /// Tells the customer the new address, if the order is still to be collected in this store. A
-    /// PENDING order may have no saga yet, and its contract will name the new address.
-    public void storeMoved(PickupStore store) {
-        var status = order.status();
-        boolean isWaiting = status != OrderStatus.PENDING && !status.isEnded() && !status.hasLeft();
-        if (isWaiting && new StoreId(store.id()).equals(order.handover().storeId())) {
-            order.revision().touch();
-            batch.publish(
-                    new StoreMoved(
-                            order.id(),
-                            order.version(),
-                            order.customerId(),
-                            store.name(),
-                            store.address(),
-                            store.hours(),
-                            batch.now));
-        }
-    }
-
-    /// Undoes [#ready]. The order gets a new code and a new deadline when it is really ready.
-    public Outcome withdrawReadiness() {
-        if (order.status() != OrderStatus.READY) {
-            return new Outcome.WrongStatus(order);
-        }
-        order.handover().withdrawReadiness();
-        return done(
-                new ReadinessWithdrawn(order.id(), order.version(), order.customerId(), batch.now));
-    }
-
-    /// @param staffId who has checked the customer's identity document
-    public Outcome collect(String code, CustomerId staffId, String staffName) {
-        var pickup = order.handover().openPickup();
-        if (!order.status().isInShop() || pickup == null) {
-            return new Outcome.WrongStatus(order);
-        }
-        var obstacle =
-                order.hold() == null ? checkAtCounter(code) : new Outcome.OnHold(order.hold());
-        if (obstacle != null) {
-            return obstacle;
-        }
-        order.handover()
-                .collect(pickup.collected(new Pickup.Collection(staffId, staffName, batch.now)));
-        return done(new OrderCollected(order.id(), order.version(), order.customerId(), batch.now));
-    }
-
-    /// Returns what prevents the hand-over apart from missing money, or null if nothing does. A
-    /// wrong code is counted.
-    @Internal
-    public @Nullable Outcome checkAtCounter(String code) {
-        var pickup = order.handover().openPickup();
-        if (pickup == null || order.isOverdue(batch.now)) {
-            return new Outcome.WrongStatus(order);
-        }
-        var obstacle =
-                order.hold() == FulfilmentHold.UNPAID ? obstacleBesidesHold() : whyNotGivenOut();
-        if (obstacle != null) {
-            return obstacle;
-        }
-        if (order.isInDoubt()) {
-            return new Outcome.OnHold(FulfilmentHold.IN_DOUBT);
-        }
-        var pause = pickup.pauseLeft(batch.now);
-        if (pause.isPositive()) {
-            return new Outcome.TooManyWrongCodes(pause);
-        }
-        if (!pickup.code().equals(code)) {
-            order.handover().setPickup(pickup.afterWrongCode(batch.now));
-            return new Outcome.WrongCode();
-        }
-        return null;
-    }
-
-    /// Records the shipment. If the order is already on its way, this corrects the carrier and the
-    /// tracking numbers, or adds parcels.
-    public Outcome ship(Shipment shipment) {
-        if (!canReachItsCustomerBy(Fulfilment.Type.DELIVERY)) {
-            return new Outcome.NotForDelivery(order);
-        }
-        boolean isOnItsWay = order.status() == OrderStatus.SHIPPING;
-        if (!isOnItsWay && order.status() != OrderStatus.PREPARING) {
-            return new Outcome.WrongStatus(order);
-        }
-        var obstacle = isOnItsWay ? null : whyNotGivenOut();
-        if (obstacle != null) {
-            return obstacle;
-        }
-        // The label may have been printed before the address was changed.
-        if (!isOnItsWay
-                && order.handover().addressChangedAt() != null
-                && order.handover().packedAt() == null) {
-            return new Outcome.AddressNotChecked();
-        }
-        var before = order.handover().shipment();
-        if (before != null && before.includes(shipment) && shipment.includes(before)) {
-            return new Outcome.Done(order);
-        }
-        if (order.isRefunded()) {
-            return new Outcome.Refunded();
-        }
-        order.handover().ship(shipment);
-        return done(
-                OrderEvents.shipped(order, shipment, before != null && !shipment.includes(before)));
-    }
-
-    /// Undoes a shipment that was recorded although the parcel did not leave the shop.
-    public Outcome withdrawShipment() {
-        if (order.status() != OrderStatus.SHIPPING) {
-            return new Outcome.WrongStatus(order);
-        }
-        if (order.isRefunded()) {
-            return new Outcome.Refunded();
-        }
-
-        order.handover().withdrawShipment();
-        return done(
-                new ShipmentWithdrawn(order.id(), order.version(), order.customerId(), batch.now));
-    }
-
-    public Outcome deliver() {
-        if (order.status() != OrderStatus.SHIPPING) {
-            return new Outcome.WrongStatus(order);
-        }
-        order.handover().deliver();
-        return done(new OrderDelivered(order.id(), order.version(), order.customerId(), batch.now));
-    }
-
-    /// Undoes [#deliver]. The time to give wine back has no end until the real delivery is
-    /// recorded.
-    Outcome withdrawDelivery() {
-        if (order.status() != OrderStatus.DELIVERED) {
-            return new Outcome.WrongStatus(order);
-        }
-        var receivedAt = Objects.requireNonNull(order.handover().receivedAt());
-        order.handover().withdrawDelivery();
-        // The parcel may still be in the shop, with units that were refunded since.
-        if (batch.adjustments.of(order).stream()
-                .anyMatch(
-                        it -> !it.removed().isEmpty() && !it.requestedAt().isBefore(receivedAt))) {
-            order.handover().markContentsChanged();
-        }
-        return done(
-                new DeliveryWithdrawn(order.id(), order.version(), order.customerId(), batch.now));
-    }
-
-    /// Puts an order on hold for review that is paid and in the shop, or awaits an offline payment.
-    /// If the order is already on hold for another reason, that reason takes precedence.
-    public Outcome holdForReview() {
-        if (order.storedHold() == null
-                && (order.status().isInShop() || order.awaitsOfflinePayment())) {
-            deadlines().setHold(FulfilmentHold.REVIEW);
-        }
-        return new Outcome.Done(order);
-    }
-
-    /// Starts or ends the hold [FulfilmentHold#SHORT].
-    public void setShort(boolean isShort) {
-        if (order.isShort() != isShort) {
-            deadlines().setShort(isShort);
-        }
-    }
-
-    /// Ends the hold that [#holdForReview] has set. A hold for any other reason stays.
-    public Outcome endReview() {
-        if (order.hold() == FulfilmentHold.REVIEW) {
-            deadlines().setHold(null);
-        }
-        return new Outcome.Done(order);
-    }
-
-    /// The customer's choice holds even if the shop has stopped offering it since.
-    private boolean canReachItsCustomerBy(Fulfilment.Type type) {
-        var wanted = order.fulfilment();
-        return wanted == null ? settings().offers(type) : wanted.type() == type;
-    }
-
-    /// Returns why the bottles of a paid order must stay in the shop, or null if they can leave.
-    private @Nullable Outcome whyNotGivenOut() {
-        return order.hold() == null ? obstacleBesidesHold() : new Outcome.OnHold(order.hold());
-    }
-
-    private @Nullable Outcome obstacleBesidesHold() {
-        if (batch.isShippingStopped()) {
-            return new Outcome.ShippingStopped();
-        }
-        if (new ReplacementRules(order, batch).isNoLongerPaidFor()) {
-            return new Outcome.ReplacementNotPaidFor();
-        }
-        // The box may have been filled before units were cancelled or refunded.
-        return order.handover().contentsChangedAt() == null
-                ? null
-                : new Outcome.ContentsNotChecked();
-    }
-
-    private DeadlineRules deadlines() {
-        return new DeadlineRules(order, batch);
-    }
-
     private FulfilmentSettings settings() {
         return batch.settings.fulfilment();
-    }
-
-    private Outcome done(OrderEvent event) {
-        batch.publish(event);
-        return new Outcome.Done(order);
     }
 
     public sealed interface Outcome {

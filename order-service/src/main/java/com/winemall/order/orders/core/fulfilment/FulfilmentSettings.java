@@ -75,6 +75,12 @@ public record FulfilmentSettings(
         };
     }
 
+    /// The customer's choice holds even if the shop has stopped offering it since.
+    boolean canReachCustomerBy(Order order, Fulfilment.Type type) {
+        var wanted = order.fulfilment();
+        return wanted == null ? offers(type) : wanted.type() == type;
+    }
+
     /// @param id null for the first store that is not closed
     /// @return empty if there is no such store, or it was removed
     public Optional<Store> store(@Nullable StoreId id) {

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The way of an order to its customer: its box, its packing, and its shipment or its stay in a
-/// store. [FulfilmentRules] and [BoxRules] decide which step is allowed.
+/// store. The rules in this package decide which step is allowed.
 public final class Handover {
 
     private final Order order;

@@ -7,6 +7,7 @@ import com.winemall.order.orders.core.OrderStatus;
 import com.winemall.order.orders.core.deadlines.ExtensionRules;
 import com.winemall.order.orders.core.fulfilment.FulfilmentRules;
 import com.winemall.order.orders.core.fulfilment.Pickup;
+import com.winemall.order.orders.core.fulfilment.PickupRules;
 import com.winemall.order.orders.core.refunds.Refund;
 import com.winemall.order.orders.core.refunds.RefundRules;
 import com.winemall.order.orders.core.refunds.ReturnedMoney.Kind;
@@ -32,13 +33,13 @@ public record CorrectionRules(Order order, OrderBatch batch) {
             reopen();
             return true;
         }
-        if (lacksMoney() && !order.isCorrected()) {
-            order.setCorrected(true);
+        if (lacksMoney() && !order.offline().isCorrected()) {
+            order.offline().setCorrected(true);
             book(Kind.CORRECTION, revenue());
         }
         new RefundRules(order, batch).setOff();
-        if (order.isCorrected() && order.moneyMissing() == 0) {
-            order.setCorrected(false);
+        if (order.offline().isCorrected() && order.offline().moneyMissing() == 0) {
+            order.offline().setCorrected(false);
             book(Kind.PAYMENT, -revenue());
         }
         return false;
@@ -46,7 +47,7 @@ public record CorrectionRules(Order order, OrderBatch batch) {
 
     /// An order that is being paid is corrected when the saga has answered.
     private boolean lacksMoney() {
-        if (order.awaitsPayment() || order.moneyMissing() == 0) {
+        if (order.awaitsPayment() || order.offline().moneyMissing() == 0) {
             return false;
         }
         var payment = batch.payments.find(order);
@@ -58,7 +59,7 @@ public record CorrectionRules(Order order, OrderBatch batch) {
         return order.status().isInShop()
                 && order.handover().withdrawnNumbers().isEmpty()
                 && order.handover().boxId() == null
-                && !order.basis().hasRefundedUnits()
+                && !order.billing().basis().hasRefundedUnits()
                 && batch.refunds.of(order).isEmpty();
     }
 
@@ -78,9 +79,9 @@ public record CorrectionRules(Order order, OrderBatch batch) {
                         address == null ? null : address.country()));
         batch.payments.put(payment.withdrawn(batch.now));
 
-        var counter = order.paysAtPickup() ? counter() : null;
+        var counter = order.offline().paysAtPickup() ? counter() : null;
         if (order.status() == OrderStatus.READY) {
-            new FulfilmentRules(order, batch).withdrawReadiness();
+            new PickupRules(order, batch).withdrawReadiness();
         }
         var account = Objects.requireNonNull(order.offlinePayment());
         var extensions = new ExtensionRules(order, batch);
@@ -88,12 +89,13 @@ public record CorrectionRules(Order order, OrderBatch batch) {
 
         var left = Collections.max(List.of(Duration.between(paidAt, promised), TIME_TO_PAY_MIN));
         var deadline = new OfflinePaymentRules(order, batch).startTimeToPay(left);
-        order.setOfflinePayment(
-                account.withUsed(0)
-                        .withCounter(counter)
-                        .askedUntil(Objects.requireNonNull(order.paymentDueAt())));
+        order.offline()
+                .setOfflinePayment(
+                        account.withUsed(0)
+                                .withCounter(counter)
+                                .askedUntil(Objects.requireNonNull(order.paymentDueAt())));
         boolean hasMoved = order.handover().addressChangedAt() != null;
-        order.reopen();
+        order.offline().reopen();
         if (hasMoved) {
             // A paid order keeps its price at a new address, but an unpaid one pays for its zone.
             new FulfilmentRules(order, batch).choose(Objects.requireNonNull(order.fulfilment()));

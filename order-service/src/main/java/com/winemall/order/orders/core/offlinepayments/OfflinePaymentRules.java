@@ -15,6 +15,7 @@ import com.winemall.order.orders.core.fulfilment.Fulfilment;
 import com.winemall.order.orders.core.fulfilment.FulfilmentRules;
 import com.winemall.order.orders.core.fulfilment.FulfilmentRules.Outcome;
 import com.winemall.order.orders.core.fulfilment.Pickup;
+import com.winemall.order.orders.core.fulfilment.PickupRules;
 import com.winemall.order.orders.core.payments.PayOrder;
 import com.winemall.order.orders.core.payments.PayOrder.Outcome.Refusal;
 import com.winemall.order.orders.core.payments.PaymentRules;
@@ -30,7 +31,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The rules for paying at pick-up or by transfer (ADR 87). The order stays NOTPAYED, with a later
 /// deadline, until the money that staff have recorded covers it. From there it takes the steps of
-/// any payment. All other cases follow from [Order#moneyMissing] and [Order#surplus].
+/// any payment. All other cases follow from the missing money and the surplus of
+/// [OfflinePaymentState].
 public record OfflinePaymentRules(Order order, OrderBatch batch) {
 
     /// Each choice of another method or store causes a mail.
@@ -52,31 +54,33 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
         var before = order.offlinePayment();
         boolean isNew = before == null || before.method() != choice.method();
         if (isNew) {
-            order.setOfflinePayment(
-                    before == null
-                            ? new OfflinePayment(
-                                    choice.method(),
-                                    1,
-                                    startTimeToPay(choice.within()),
-                                    null,
-                                    0,
-                                    List.of())
-                            : before.changedTo(choice.method()));
+            order.offline()
+                    .setOfflinePayment(
+                            before == null
+                                    ? new OfflinePayment(
+                                            choice.method(),
+                                            1,
+                                            startTimeToPay(choice.within()),
+                                            null,
+                                            0,
+                                            List.of())
+                                    : before.changedTo(choice.method()));
         }
         payment.completeCheckout(choice.wanted(), choice.termsVersion(), choice.confirmedAge());
         if (isNew) {
-            order.setOfflinePayment(
-                    account()
-                            .withCounter(
-                                    order.paysAtPickup()
-                                            ? new Pickup(
-                                                    Objects.requireNonNull(
-                                                            order.handover().storeId()),
-                                                    choice.code(),
-                                                    account().keptUntil())
-                                            : null));
+            order.offline()
+                    .setOfflinePayment(
+                            account()
+                                    .withCounter(
+                                            order.offline().paysAtPickup()
+                                                    ? new Pickup(
+                                                            Objects.requireNonNull(
+                                                                    order.handover().storeId()),
+                                                            choice.code(),
+                                                            account().keptUntil())
+                                                    : null));
         }
-        if (order.awaitsLongerHold()) {
+        if (order.offline().awaitsLongerHold()) {
             new ExtensionRules(order, batch).grantAtLeast(account().keptUntil());
         } else if (isNew) {
             announce();
@@ -119,8 +123,8 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
     /// Is called when an order that has its code goes to another store.
     @Internal
     public void storeChanged() {
-        if (!order.awaitsLongerHold() && account().choices() < CHOICES_MAX) {
-            order.setOfflinePayment(account().changedTo(PaymentMethod.AT_PICKUP));
+        if (!order.offline().awaitsLongerHold() && account().choices() < CHOICES_MAX) {
+            order.offline().setOfflinePayment(account().changedTo(PaymentMethod.AT_PICKUP));
             announce();
         }
     }
@@ -129,7 +133,7 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
     @Internal
     public void announce() {
         var store =
-                order.paysAtPickup()
+                order.offline().paysAtPickup()
                         ? batch.settings
                                 .fulfilment()
                                 .storeEvenIfRemoved(order.handover().storeId())
@@ -142,7 +146,7 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
                         order.version(),
                         order.customerId(),
                         account().method(),
-                        order.amountToCover(),
+                        order.offline().amountToCover(),
                         Objects.requireNonNull(order.paymentDueAt()),
                         order.handover().code(),
                         store == null ? null : store.name(),
@@ -166,11 +170,11 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
             return new Outcome.TooManyEntries();
         }
         boolean isReceived = entry.kind() == MoneyEntry.Kind.RECEIVED;
-        if (isReceived && !acceptDifference && entry.amount() != order.moneyMissing()) {
-            return new Outcome.AmountDiffers(order, order.moneyMissing());
+        if (isReceived && !acceptDifference && entry.amount() != order.offline().moneyMissing()) {
+            return new Outcome.AmountDiffers(order, order.offline().moneyMissing());
         }
-        if (!isReceived && entry.amount() > order.surplus()) {
-            return new Outcome.AmountDiffers(order, order.surplus());
+        if (!isReceived && entry.amount() > order.offline().surplus()) {
+            return new Outcome.AmountDiffers(order, order.offline().surplus());
         }
         store(
                 entry.at(batch.now),
@@ -180,7 +184,7 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
     }
 
     /// Records the money of a customer at the counter, unless something would prevent the
-    /// hand-over. [FulfilmentRules#collect] follows when the saga has committed the stock.
+    /// hand-over. [PickupRules#collect] follows when the saga has committed the stock.
     public Outcome payAtCounter(String code, NewEntry entry) {
         if (order.offlinePayment() == null) {
             return new Outcome.NoOfflinePayment();
@@ -188,7 +192,7 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
         if (account().entry(entry.id()).isPresent()) {
             return new Outcome.Done(order);
         }
-        var obstacle = new FulfilmentRules(order, batch).checkAtCounter(code);
+        var obstacle = new PickupRules(order, batch).checkAtCounter(code);
         return obstacle == null ? record(entry, false) : obstacle;
     }
 
@@ -219,7 +223,7 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
     public void reinstated() {
         var by = Objects.requireNonNull(order.checkout().placedBy()).name();
         publishAndPay(MoneyRecorded.Kind.RECEIVED, account().received(), by);
-        if (order.status() == OrderStatus.NOTPAYED && !order.isCovered()) {
+        if (order.status() == OrderStatus.NOTPAYED && !order.offline().isCovered()) {
             announce();
         }
     }
@@ -234,8 +238,8 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
                         order.customerId(),
                         kind,
                         amount,
-                        order.moneyMissing(),
-                        order.surplus(),
+                        order.offline().moneyMissing(),
+                        order.offline().surplus(),
                         by,
                         batch.now));
         if (pays) {
@@ -258,7 +262,7 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
         }
         var deadline = Objects.requireNonNull(order.paymentDueAt());
         order.setDueAt(
-                order.isCovered()
+                order.offline().isCovered()
                         ? Collections.min(List.of(deadline, batch.askAgainAt()))
                         : deadline);
         return true;
@@ -267,13 +271,13 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
     /// As with any payment, none begins after the deadline, or while another order of the box is
     /// being paid.
     private boolean startPaymentIfCovered() {
-        if (!order.isCovered()
+        if (!order.offline().isCovered()
                 || order.isOverdue(batch.now)
                 || new BoxRules(order, batch).awaitsOtherPayment()) {
             return false;
         }
         new PaymentRules(order, batch).startOffline(account().method());
-        order.setOfflinePayment(account().withUsed(order.total()));
+        order.offline().setOfflinePayment(account().withUsed(order.total()));
         return true;
     }
 
@@ -284,7 +288,7 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
     }
 
     private void change(OfflinePayment next) {
-        new DeadlineRules(order, batch).changeHold(() -> order.setOfflinePayment(next));
+        new DeadlineRules(order, batch).changeHold(() -> order.offline().setOfflinePayment(next));
     }
 
     private OfflinePayment account() {

@@ -4,11 +4,17 @@ import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CouponCode;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.order.OrderEvent.MoneyRecorded;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderBatch;
+import com.winemall.order.orders.core.OrderState;
 import com.winemall.order.orders.core.OrderStatus;
+import com.winemall.order.orders.core.billing.LineItem;
 import com.winemall.order.orders.core.offlinepayments.OfflinePaymentRules.NewEntry;
+import com.winemall.order.orders.core.placement.Checkout;
+import com.winemall.order.orders.core.placement.OrderOrigin;
+import com.winemall.order.orders.core.placement.Placement;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
@@ -34,7 +40,7 @@ public record ReinstatementRules(Order order, OrderBatch batch) {
             Order.Staff by,
             Duration within,
             Map<ProductId, Integer> available) {
-        var successorId = order.reinstatedAs();
+        var successorId = order.offline().reinstatedAs();
         if (successorId != null) {
             return repeated(successorId, late);
         }
@@ -62,18 +68,10 @@ public record ReinstatementRules(Order order, OrderBatch batch) {
                 return new Outcome.OutOfStock(line.productId(), units);
             }
         }
-        order.setOfflinePayment(account);
-        var successor =
-                Order.reinstating(
-                        order,
-                        new OrderId(batch.ids.get()),
-                        coupon(),
-                        by,
-                        within,
-                        batch.settings.times(),
-                        batch.now);
-        order.setOfflinePayment(account.withoutEntries());
-        order.reinstateAs(successor.id());
+
+        var successor = successor(account, by, within);
+        order.offline().setOfflinePayment(account.withoutEntries());
+        order.offline().reinstateAs(successor.id());
         batch.publish(
                 new MoneyRecorded(
                         order.id(),
@@ -88,6 +86,34 @@ public record ReinstatementRules(Order order, OrderBatch batch) {
                         successor.id()));
         batch.place(successor);
         return new Outcome.Placed(successor);
+    }
+
+    /// Creates an order that has the wines, the prices, the terms and the money of this one.
+    private Order successor(OfflinePayment account, Order.Staff by, Duration within) {
+        var lines =
+                order.linesLeft().stream()
+                        .map(it -> LineItem.agreed(it.productId(), it.quantity(), it.unitPrice()))
+                        .toList();
+        var agreed = order.checkout();
+        var checkout =
+                new Checkout(coupon(), agreed.termsVersion(), agreed.confirmedAge(), null, by);
+        var times = batch.settings.times();
+
+        var state = OrderState.pending(lines, checkout, times, batch.now);
+        state.fulfilment = order.fulfilment();
+        state.conditions = order.conditions();
+        state.offlinePayment = account.askedUntil(batch.now);
+        state.reinstates = order.id();
+
+        var terms =
+                new Placement.Terms(
+                        OrderOrigin.STAFF,
+                        WhenOutOfStock.CANCEL,
+                        null,
+                        within,
+                        order.billing().bottlesToKeep());
+        var id = new OrderId(batch.ids.get());
+        return new Order(Placement.of(id, order.customerId(), terms, times, batch.now), state);
     }
 
     private Outcome repeated(OrderId successorId, @Nullable NewEntry late) {

@@ -18,14 +18,15 @@ public record PaymentRequest(PaymentMethod method, long amount, @Nullable Instan
         var offline = order.offlinePayment();
         if (!order.awaitsPayment()) {
             return offline != null && order.status().isPaid()
-                    ? new PaymentRequest(offline.method(), order.moneyMissing(), null)
+                    ? new PaymentRequest(offline.method(), order.offline().moneyMissing(), null)
                     : null;
         }
         if (offline == null) {
             return new PaymentRequest(PaymentMethod.PROVIDER, order.total(), order.paymentDueAt());
         }
-        return order.awaitsLongerHold()
+        return order.offline().awaitsLongerHold()
                 ? null
-                : new PaymentRequest(offline.method(), order.amountToCover(), order.paymentDueAt());
+                : new PaymentRequest(
+                        offline.method(), order.offline().amountToCover(), order.paymentDueAt());
     }
 }

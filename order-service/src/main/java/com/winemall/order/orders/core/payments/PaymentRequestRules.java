@@ -75,7 +75,7 @@ public record PaymentRequestRules(Order order, OrderBatch batch) {
                         request.method(),
                         request.amount(),
                         request.deadline(),
-                        order.paysAtPickup() ? order.handover().code() : null,
+                        order.offline().paysAtPickup() ? order.handover().code() : null,
                         newAccount,
                         batch.now));
     }

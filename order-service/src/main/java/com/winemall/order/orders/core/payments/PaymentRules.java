@@ -76,7 +76,9 @@ public record PaymentRules(Order order, OrderBatch batch) {
         if (refusal.isPresent()) {
             return refusal;
         }
-        if (wanted != null && wanted.type() == Fulfilment.Type.DELIVERY && order.paysAtPickup()) {
+        if (wanted != null
+                && wanted.type() == Fulfilment.Type.DELIVERY
+                && order.offline().paysAtPickup()) {
             return Optional.of(new Outcome.PickupNeeded(order));
         }
         completeCheckout(wanted, termsVersion, confirmedAge);
@@ -113,7 +115,7 @@ public record PaymentRules(Order order, OrderBatch batch) {
             locked.acceptTerms(termsVersion);
         }
         if (confirmedAge != null && order.checkout().confirmedAge() == null) {
-            order.confirmAge(confirmedAge);
+            order.setCheckout(order.checkout().withConfirmedAge(confirmedAge));
         }
     }
 
@@ -230,7 +232,7 @@ public record PaymentRules(Order order, OrderBatch batch) {
     private long lastRefund(Payment payment, long due) {
         return order.handover().boxId() == null || payment.capturedAt() == null
                 ? due
-                : payment.rest() - order.keptForBox();
+                : payment.rest() - order.billing().keptForBox();
     }
 
     /// Applies the provider's record of the payment, which was looked up after a webhook.

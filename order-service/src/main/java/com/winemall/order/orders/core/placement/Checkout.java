@@ -19,4 +19,12 @@ public record Checkout(
         Order.@Nullable Staff placedBy) {
 
     public static final Checkout NONE = new Checkout(null, null, null, null, null);
+
+    public Checkout withTerms(String version) {
+        return new Checkout(couponCode, version, confirmedAge, traceparent, placedBy);
+    }
+
+    public Checkout withConfirmedAge(int age) {
+        return new Checkout(couponCode, termsVersion, age, traceparent, placedBy);
+    }
 }

@@ -4,6 +4,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WhenOutOfStock;
+import com.winemall.order.orders.core.OrderTimes;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +14,11 @@ import org.jspecify.annotations.Nullable;
 /// @param waitUntil when the order leaves the backorder queue at the latest
 public record Placement(
         OrderId id, CustomerId customerId, Terms terms, Instant at, Instant waitUntil) {
+
+    public static Placement of(
+            OrderId id, CustomerId customer, Terms terms, OrderTimes times, Instant now) {
+        return new Placement(id, customer, terms, now, now.plus(times.waitMax()));
+    }
 
     /// Where an order comes from, and how it gets its stock.
     ///

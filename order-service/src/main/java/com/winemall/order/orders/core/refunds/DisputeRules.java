@@ -4,8 +4,8 @@ import com.winemall.order.orders.core.Internal;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderBatch;
 import com.winemall.order.orders.core.OrderEvents;
-import com.winemall.order.orders.core.deadlines.DeadlineRules;
 import com.winemall.order.orders.core.fulfilment.FulfilmentHold;
+import com.winemall.order.orders.core.fulfilment.HoldRules;
 import com.winemall.order.orders.core.payments.PaymentProvider.Dispute;
 import com.winemall.order.orders.core.payments.PaymentProvider.DisputeStatus;
 import com.winemall.order.orders.core.refunds.ReturnedMoney.Kind;
@@ -97,7 +97,7 @@ public record DisputeRules(Order order, OrderBatch batch) {
     private void store(Dispute dispute, @Nullable String decidedBy, boolean isNews) {
         var before = find(dispute.id());
         var stored = batch.disputes.put(new OrderDispute(order.id(), dispute, decidedBy));
-        new DeadlineRules(order, batch).setHold(hold());
+        new HoldRules(order, batch).set(hold());
         long change = amountTakenBy(stored) - before.map(this::amountTakenBy).orElse(0L);
         if (change != 0) {
             batch.book(order, Kind.CHARGEBACK, change);

@@ -43,7 +43,7 @@ public record RefundRules(Order order, OrderBatch batch) {
     @Internal
     public void setOff() {
         for (var refund : List.copyOf(batch.refunds.of(order))) {
-            if (refund.state() == RefundState.DUE && order.moneyMissing() > 0) {
+            if (refund.state() == RefundState.DUE && order.offline().moneyMissing() > 0) {
                 change(refund, refund.setOff(batch.now));
                 new OfflinePaymentRules(order, batch).credit(refund.amount());
             }
@@ -143,8 +143,8 @@ public record RefundRules(Order order, OrderBatch batch) {
     @Internal
     public boolean isNothingKept() {
         var payment = Objects.requireNonNull(batch.payments.find(order));
-        return (payment.status() == PaymentStatus.RETURNED && order.keptForBox() == 0)
-                || (payment.rest() == 0 && !order.basis().keepsUnitsWithoutGoodwill());
+        return (payment.status() == PaymentStatus.RETURNED && order.billing().keptForBox() == 0)
+                || (payment.rest() == 0 && !order.billing().basis().keepsUnitsWithoutGoodwill());
     }
 
     @Internal

@@ -12,7 +12,6 @@ import com.winemall.order.orders.core.adjustments.AdjustmentRules;
 import com.winemall.order.orders.core.adjustments.LineSplit;
 import com.winemall.order.orders.core.billing.BillChange;
 import com.winemall.order.orders.core.billing.BillingRules;
-import com.winemall.order.orders.core.deadlines.DeadlineRules;
 import com.winemall.order.orders.core.payments.PaymentProvider.Intent;
 import com.winemall.order.orders.core.payments.PaymentProvider.Money;
 import com.winemall.order.orders.core.payments.PaymentProvider.Refunded;
@@ -22,17 +21,11 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Holds an order whose records may be wrong, and brings it in line with the provider's record of
-/// its money once an operator has decided to keep it or to end it (ADR 69).
+/// Brings an order whose records may be wrong in line with the provider's record of its money once
+/// an operator has decided to keep it or to end it (ADR 69).
 public record RepairRules(Order order, OrderBatch batch) {
 
     private static final String NOTE = "repair of a finding of the audit";
-
-    public void setInDoubt(boolean inDoubt) {
-        if (order.isInDoubt() != inDoubt) {
-            new DeadlineRules(order, batch).setInDoubt(inDoubt);
-        }
-    }
 
     /// Returns the event from which a saga that is lost can be made again.
     public OrderEvent.OrderPlaced placed() {

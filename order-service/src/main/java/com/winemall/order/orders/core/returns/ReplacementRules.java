@@ -3,12 +3,17 @@ package com.winemall.order.orders.core.returns;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.order.orders.core.Internal;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderBatch;
+import com.winemall.order.orders.core.OrderState;
 import com.winemall.order.orders.core.adjustments.LineSplit;
 import com.winemall.order.orders.core.billing.LineItem;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
+import com.winemall.order.orders.core.placement.Checkout;
+import com.winemall.order.orders.core.placement.OrderOrigin;
+import com.winemall.order.orders.core.placement.Placement;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -55,17 +60,27 @@ public record ReplacementRules(Order order, OrderBatch batch) {
                 return new Outcome.OutOfStock(line.productId(), units);
             }
         }
-        var replacement =
-                Order.replacing(
-                        order,
-                        new OrderId(batch.ids.get()),
-                        split.removedUnits(),
-                        destination(),
-                        by,
-                        batch.settings.times(),
-                        batch.now);
+        var replacement = replacement(split.removedUnits(), by);
         batch.place(replacement);
         return new Outcome.Placed(replacement);
+    }
+
+    private Order replacement(List<OrderLine> units, Order.Staff by) {
+        var lines =
+                units.stream()
+                        .map(it -> LineItem.agreed(it.productId(), it.quantity(), 0))
+                        .toList();
+        var times = batch.settings.times();
+
+        var state =
+                OrderState.pending(
+                        lines, new Checkout(null, null, null, null, by), times, batch.now);
+        state.fulfilment = destination();
+        state.replaces = order.id();
+
+        var terms = new Placement.Terms(OrderOrigin.STAFF, WhenOutOfStock.CANCEL, null, null, 0);
+        var id = new OrderId(batch.ids.get());
+        return new Order(Placement.of(id, order.customerId(), terms, times, batch.now), state);
     }
 
     /// If the order's store was removed, the first open one takes its place.

@@ -106,7 +106,7 @@ class AdjustmentRulesTest {
         it.change(locked -> locked.adjustments().cancel(List.of(THE_BAROLO), StoredOrder.BY_STAFF));
 
         assertThat(it.order.units()).isEqualTo(2);
-        assertThat(it.order.bottlesToKeep()).isEqualTo(toKeep);
+        assertThat(it.order.billing().bottlesToKeep()).isEqualTo(toKeep);
     }
 
     @Test
@@ -121,7 +121,7 @@ class AdjustmentRulesTest {
         });
 
         assertThat(it.order.lines()).map(it.order::itemOf).containsExactly(OFFER, SECOND_ITEM);
-        assertThat(it.order.unitsKept()).containsExactly(1, 1);
+        assertThat(it.order.billing().unitsKept()).containsExactly(1, 1);
     }
 
     private static StoredOrder ofOfferWithMinimum(int bottles) {
@@ -234,7 +234,7 @@ class AdjustmentRulesTest {
         assertThat(it.event(OrderReduced.class).left())
                 .containsExactly(new ReducedLine(ALMAVIVA, 1, 1), new ReducedLine(BAROLO, 0, 0));
         assertThat(it.order)
-                .extracting(Order::status, Order::total, Order::hasWrittenOff)
+                .extracting(Order::status, Order::total, order -> order.billing().hasWrittenOff())
                 .containsExactly(OrderStatus.PREPARING, 29_625L, true);
     }
 

@@ -48,7 +48,7 @@ class AmountOwedTest {
 
     @Test
     void six_bottles_that_are_refunded_one_by_one_leave_neither_money_nor_vat() {
-        var it = buy(6, 39_000).then(locked -> locked.fulfilment().ship(StoredOrder.PARCEL));
+        var it = buy(6, 39_000).then(locked -> locked.shipping().ship(StoredOrder.PARCEL));
         List<Long> vat = new ArrayList<>(List.of(vatOwed(it)));
 
         for (int bottle = 0; bottle < 6; bottle++) {
@@ -62,7 +62,7 @@ class AmountOwedTest {
 
     @Test
     void the_confirmation_has_the_vat_that_was_paid_also_if_it_is_republished_after_a_refund() {
-        var it = buy(6, 39_000).then(locked -> locked.fulfilment().ship(StoredOrder.PARCEL));
+        var it = buy(6, 39_000).then(locked -> locked.shipping().ship(StoredOrder.PARCEL));
         var first = OrderEvents.paid(it.order, it.batch.settings).purchase();
 
         it.refund(ALMAVIVA, 1, false);
@@ -83,7 +83,7 @@ class AmountOwedTest {
 
         assertThat(owed(it).amount()).isZero();
         assertThat(vatOwed(it)).isZero();
-        assertThat(it.order.basis().lineOf(ALMAVIVA))
+        assertThat(it.order.billing().basis().lineOf(ALMAVIVA))
                 .extracting(BillingBasis.Line::bought, BillingBasis.Line::refunded)
                 .containsExactly(6, 6);
     }
@@ -291,7 +291,7 @@ class AmountOwedTest {
         added.then(it -> it.adjustments().refund(wanted)).answered(new RefundDue(60_000 - refund));
 
         assertThat(refundsOf(added)).containsExactly(refund);
-        assertThat(added.order.keptForBox()).isEqualTo(60_000 - refund);
+        assertThat(added.order.billing().keptForBox()).isEqualTo(60_000 - refund);
     }
 
     /// Begins a box in which every six bottles cost 30,000 won to deliver.

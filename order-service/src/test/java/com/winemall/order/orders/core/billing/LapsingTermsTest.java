@@ -111,7 +111,7 @@ class LapsingTermsTest {
                 .isInstanceOf(AdjustOrder.Outcome.NotPossible.class);
         barely.assertUnchanged();
 
-        barely.then(locked -> locked.fulfilment().ship(PARCEL));
+        barely.then(locked -> locked.shipping().ship(PARCEL));
         barely.receive(barely.announce(ALMAVIVA, 1), null, 0, true);
 
         assertThat(barely.refunds).isEmpty();

@@ -120,7 +120,7 @@ class DeadlineRulesTest {
     }
 
     private static StoredOrder ready(StoredOrder paid) {
-        return paid.then(locked -> locked.fulfilment().ready(null, "012345"));
+        return paid.then(locked -> locked.pickup().ready(null, "012345"));
     }
 
     private static StoredOrder skip(StoredOrder order) {

@@ -117,7 +117,7 @@ class BoxRulesTest {
         first.cancelled();
 
         assertThat(second.refunds.values()).map(Refund::amount).containsExactly(77_000L, 3_000L);
-        assertThat(second.order.keptForBox()).isZero();
+        assertThat(second.order.billing().keptForBox()).isZero();
     }
 
     @Test
@@ -187,7 +187,7 @@ class BoxRulesTest {
     void an_order_on_hold_stops_its_box_until_it_is_taken_out() {
         add(second, first);
         does(second.paid(), BoxRules::pack);
-        second.then(it -> it.fulfilment().holdForReview());
+        second.then(it -> it.holds().holdForReview());
 
         assertThat(does(first, it -> it.ship(PARCEL)))
                 .isEqualTo(new Outcome.OnHold(FulfilmentHold.REVIEW));
@@ -222,7 +222,7 @@ class BoxRulesTest {
     @Test
     void only_staff_cancel_the_first_order_after_an_added_one_has_left_without_it() {
         add(second, first);
-        first.then(it -> it.fulfilment().holdForReview());
+        first.then(it -> it.holds().holdForReview());
         does(second.paid(), BoxRules::pack);
         does(second, it -> it.ship(PARCEL));
         assertThat(second.order.status()).isEqualTo(OrderStatus.SHIPPING);

@@ -59,7 +59,7 @@ class FulfilmentRulesTest {
     @Test
     void an_order_is_collected_with_its_code() {
         var it = anOrder(IN_STORE).paid();
-        assertThat(does(it, rules -> rules.ready(new StoreId(ID.value()), CODE)))
+        assertThat(does(it, locked -> locked.pickup().ready(new StoreId(ID.value()), CODE)))
                 .isInstanceOf(Outcome.UnknownStore.class);
         assertThat(collect(it, CODE)).isInstanceOf(Outcome.WrongStatus.class);
 
@@ -99,7 +99,8 @@ class FulfilmentRulesTest {
     @Test
     void a_shipment_is_corrected_and_withdrawn_until_it_is_delivered() {
         var it = anOrder().paid();
-        assertThat(does(it, FulfilmentRules::deliver)).isInstanceOf(Outcome.WrongStatus.class);
+        assertThat(does(it, locked -> locked.shipping().deliver()))
+                .isInstanceOf(Outcome.WrongStatus.class);
         assertThat(ship(it, PARCEL)).isInstanceOf(Outcome.Done.class);
         assertThat(it.event(OrderShipped.class).corrected()).isFalse();
         assertThat(ship(it, PARCEL)).isInstanceOf(Outcome.Done.class);
@@ -107,17 +108,22 @@ class FulfilmentRulesTest {
         ship(it, new Shipment("Vine Post", "2"));
         assertThat(it.event(OrderShipped.class).corrected()).isTrue();
 
-        assertThat(does(it, FulfilmentRules::withdrawShipment)).isInstanceOf(Outcome.Done.class);
+        assertThat(does(it, locked -> locked.shipping().withdrawShipment()))
+                .isInstanceOf(Outcome.Done.class);
         assertThat(it.order)
                 .extracting(Order::status, each -> each.handover().shipment())
                 .containsExactly(OrderStatus.PREPARING, null);
         ship(it, PARCEL);
-        assertThat(does(it, FulfilmentRules::deliver)).isInstanceOf(Outcome.Done.class);
+        assertThat(does(it, locked -> locked.shipping().deliver()))
+                .isInstanceOf(Outcome.Done.class);
 
         assertThat(it.order)
                 .extracting(Order::status, each -> each.handover().receivedAt())
                 .containsExactly(OrderStatus.DELIVERED, NOON);
-        assertThat(List.of(ship(it, PARCEL), does(it, FulfilmentRules::withdrawShipment)))
+        assertThat(
+                        List.of(
+                                ship(it, PARCEL),
+                                does(it, locked -> locked.shipping().withdrawShipment())))
                 .hasOnlyElementsOfType(Outcome.WrongStatus.class);
     }
 
@@ -194,23 +200,23 @@ class FulfilmentRulesTest {
                         Order::fulfilment, Order::total, each -> each.handover().addressChangedAt())
                 .containsExactly(TO_OFFICE, TOTAL, NOON);
 
-        does(it, FulfilmentRules::pack);
+        does(it, locked -> locked.shipping().pack());
         assertThat(changeAddress(it, TO_OFFICE, false)).isInstanceOf(Outcome.Done.class);
         it.assertUnchanged();
         assertThat(changeAddress(it, TO_ADDRESS, true)).isEqualTo(new Outcome.Packed());
         it.assertUnchanged();
 
-        does(it, FulfilmentRules::unpack);
+        does(it, locked -> locked.shipping().unpack());
         changeAddress(it, TO_ADDRESS, true);
         assertThat(it.event(AddressChanged.class).byStaff()).isTrue();
 
-        does(it, FulfilmentRules::pack);
+        does(it, locked -> locked.shipping().pack());
         ship(it, PARCEL);
         assertThat(
                         List.of(
                                 changeAddress(it, TO_OFFICE, true),
-                                does(it, FulfilmentRules::pack),
-                                does(it, FulfilmentRules::unpack)))
+                                does(it, locked -> locked.shipping().pack()),
+                                does(it, locked -> locked.shipping().unpack())))
                 .hasOnlyElementsOfType(Outcome.WrongStatus.class);
     }
 
@@ -240,7 +246,7 @@ class FulfilmentRulesTest {
         assertThat(
                         List.of(
                                 changeAddress(undecided, TO_ADDRESS, false),
-                                does(undecided, FulfilmentRules::pack)))
+                                does(undecided, locked -> locked.shipping().pack())))
                 .containsOnly(new Outcome.NoAddress());
         assertThat(changeAddress(undecided, TO_ADDRESS, true)).isInstanceOf(Outcome.Done.class);
     }
@@ -283,7 +289,7 @@ class FulfilmentRulesTest {
         assertThat(
                         List.of(
                                 ship(byLines, new Shipment("Vine Post", "2")),
-                                does(byLines, FulfilmentRules::withdrawShipment)))
+                                does(byLines, locked -> locked.shipping().withdrawShipment())))
                 .containsOnly(new Outcome.Refunded());
     }
 
@@ -306,7 +312,7 @@ class FulfilmentRulesTest {
         ship(it, PARCEL);
         assertThat(WithdrawalPeriod.of(it.order, law, ClosedDays.NONE).includes(later)).isTrue();
 
-        does(it, FulfilmentRules::deliver);
+        does(it, locked -> locked.shipping().deliver());
         assertThat(WithdrawalPeriod.of(it.order, law, ClosedDays.NONE).includes(NOON)).isTrue();
         assertThat(WithdrawalPeriod.of(it.order, law, ClosedDays.NONE).includes(later)).isFalse();
     }
@@ -316,7 +322,7 @@ class FulfilmentRulesTest {
         var it = anOrder();
         it.order.agree(new Conditions(DeliveryRate.flat(0, null), null, 30));
         ship(it.paid(), PARCEL);
-        does(it, FulfilmentRules::deliver);
+        does(it, locked -> locked.shipping().deliver());
 
         var period = WithdrawalPeriod.of(it.order, StoredOrder.LAW, ClosedDays.NONE);
 
@@ -335,40 +341,40 @@ class FulfilmentRulesTest {
     }
 
     private static Outcome changeAddress(StoredOrder it, Fulfilment wanted, boolean byStaff) {
-        return does(it, rules -> rules.changeAddress(wanted, byStaff));
+        return does(it, locked -> locked.fulfilment().changeAddress(wanted, byStaff));
     }
 
     private static Outcome choose(StoredOrder it, Fulfilment wanted) {
-        return does(it, rules -> rules.choose(wanted));
+        return does(it, locked -> locked.fulfilment().choose(wanted));
     }
 
     private static Outcome ready(StoredOrder it) {
-        return does(it, rules -> rules.ready(null, CODE));
+        return does(it, locked -> locked.pickup().ready(null, CODE));
     }
 
     private static Outcome collect(StoredOrder it, String code) {
-        return does(it, rules -> rules.collect(code, CUSTOMER, "Lee"));
+        return does(it, locked -> locked.pickup().collect(code, CUSTOMER, "Lee"));
     }
 
     private static Outcome ship(StoredOrder it, Shipment shipment) {
-        return does(it, rules -> rules.ship(shipment));
+        return does(it, locked -> locked.shipping().ship(shipment));
     }
 
-    private static Outcome does(StoredOrder it, Function<FulfilmentRules, Outcome> rule) {
-        return it.change(locked -> rule.apply(locked.fulfilment()));
+    private static Outcome does(StoredOrder it, Function<LockedOrder, Outcome> rule) {
+        return it.change(rule);
     }
 
     @Test
     void an_order_that_has_lost_bottles_is_not_shipped_until_it_is_packed_again() {
-        var it = anOrder(TO_ADDRESS).paid().then(locked -> locked.fulfilment().pack());
+        var it = anOrder(TO_ADDRESS).paid().then(locked -> locked.shipping().pack());
 
         it.refund(BAROLO, 1, true);
 
         assertThat(it.order.handover().packedAt()).isNull();
-        assertThat(it.<Outcome>change(locked -> locked.fulfilment().ship(PARCEL)))
+        assertThat(it.<Outcome>change(locked -> locked.shipping().ship(PARCEL)))
                 .isInstanceOf(Outcome.ContentsNotChecked.class);
-        it.then(locked -> locked.fulfilment().pack());
-        assertThat(it.<Outcome>change(locked -> locked.fulfilment().ship(PARCEL)))
+        it.then(locked -> locked.shipping().pack());
+        assertThat(it.<Outcome>change(locked -> locked.shipping().ship(PARCEL)))
                 .isInstanceOf(Outcome.Done.class);
     }
 
@@ -378,16 +384,16 @@ class FulfilmentRulesTest {
         var it = anOrder(Fulfilment.pickup(STORE.id())).paid();
 
         it.cancel(BY_CUSTOMER, ALMAVIVA, 1);
-        assertThat(it.<Outcome>change(locked -> locked.fulfilment().ready(null, "1")))
+        assertThat(it.<Outcome>change(locked -> locked.pickup().ready(null, "1")))
                 .isInstanceOf(Outcome.ContentsNotChecked.class);
-        it.then(locked -> locked.fulfilment().pack())
-                .then(locked -> locked.fulfilment().ready(null, "1"));
+        it.then(locked -> locked.shipping().pack())
+                .then(locked -> locked.pickup().ready(null, "1"));
 
         it.cancel(BY_CUSTOMER, BAROLO, 1);
-        assertThat(it.<Outcome>change(locked -> locked.fulfilment().collect("1", CUSTOMER, "Lee")))
+        assertThat(it.<Outcome>change(locked -> locked.pickup().collect("1", CUSTOMER, "Lee")))
                 .isInstanceOf(Outcome.ContentsNotChecked.class);
-        it.then(locked -> locked.fulfilment().pack())
-                .then(locked -> locked.fulfilment().collect("1", CUSTOMER, "Lee"));
+        it.then(locked -> locked.shipping().pack())
+                .then(locked -> locked.pickup().collect("1", CUSTOMER, "Lee"));
         assertThat(it.order.status()).isEqualTo(OrderStatus.COLLECTED);
     }
 
@@ -396,14 +402,14 @@ class FulfilmentRulesTest {
         var it =
                 anOrder(TO_ADDRESS)
                         .paid()
-                        .then(locked -> locked.fulfilment().pack())
-                        .then(locked -> locked.fulfilment().ship(PARCEL));
+                        .then(locked -> locked.shipping().pack())
+                        .then(locked -> locked.shipping().ship(PARCEL));
         it.refund(BAROLO, 1, false);
 
-        it.then(locked -> locked.fulfilment().withdrawShipment());
+        it.then(locked -> locked.shipping().withdrawShipment());
 
         assertThat(it.order.handover().packedAt()).isNull();
-        assertThat(it.<Outcome>change(locked -> locked.fulfilment().ship(PARCEL)))
+        assertThat(it.<Outcome>change(locked -> locked.shipping().ship(PARCEL)))
                 .isInstanceOf(Outcome.ContentsNotChecked.class);
     }
 
@@ -412,9 +418,8 @@ class FulfilmentRulesTest {
         var stored = anOrder(TO_ADDRESS).paid();
         changeAddress(stored, TO_OFFICE, false);
 
-        var unchecked = stored.change(it -> it.fulfilment().ship(StoredOrder.PARCEL));
-        stored.then(it -> it.fulfilment().pack())
-                .then(it -> it.fulfilment().ship(StoredOrder.PARCEL));
+        var unchecked = stored.change(it -> it.shipping().ship(StoredOrder.PARCEL));
+        stored.then(it -> it.shipping().pack()).then(it -> it.shipping().ship(StoredOrder.PARCEL));
 
         assertThat(unchecked).isEqualTo(new Outcome.AddressNotChecked());
         assertThat(stored.order.status()).isEqualTo(OrderStatus.SHIPPING);
@@ -424,13 +429,13 @@ class FulfilmentRulesTest {
     void a_delivery_that_was_recorded_by_mistake_is_withdrawn_with_its_deadline_for_returns() {
         var it = anOrder(TO_ADDRESS).delivered();
 
-        does(it, FulfilmentRules::withdrawDelivery);
+        does(it, locked -> locked.shipping().withdrawDelivery());
 
         assertThat(it.event(OrderEvent.DeliveryWithdrawn.class).version())
                 .isEqualTo(it.order.version());
         assertThat(it.order.status()).isEqualTo(OrderStatus.SHIPPING);
         assertThat(it.order.handover().receivedAt()).isNull();
-        assertThat(does(it, FulfilmentRules::withdrawDelivery))
+        assertThat(does(it, locked -> locked.shipping().withdrawDelivery()))
                 .isInstanceOf(Outcome.WrongStatus.class);
     }
 
@@ -440,9 +445,9 @@ class FulfilmentRulesTest {
         var address = LocalizedText.of("2 Eulji-ro");
         var moved =
                 new PickupStore(StoredOrder.STORE.id().value(), text, address, text, "1", false);
-        Consumer<LockedOrder> move = order -> order.fulfilment().storeMoved(moved);
+        Consumer<LockedOrder> move = order -> order.pickup().storeMoved(moved);
         var there = Fulfilment.pickup(StoredOrder.STORE.id());
-        var ready = anOrder().paid().then(order -> order.fulfilment().ready(null, "111111"));
+        var ready = anOrder().paid().then(order -> order.pickup().ready(null, "111111"));
 
         for (var it : List.of(anOrder(there).accepted(), anOrder(there).paid(), ready)) {
             long version = it.order.version();
@@ -457,7 +462,7 @@ class FulfilmentRulesTest {
                                     text,
                                     it.now));
         }
-        does(ready, rules -> rules.collect("111111", StoredOrder.CUSTOMER, "Park"));
+        does(ready, locked -> locked.pickup().collect("111111", StoredOrder.CUSTOMER, "Park"));
         for (var it :
                 List.of(
                         ready,
@@ -470,16 +475,21 @@ class FulfilmentRulesTest {
 
     @Test
     void an_order_that_is_not_ready_after_all_loses_its_code_and_its_deadline() {
-        var it = anOrder().paid().then(order -> order.fulfilment().ready(null, "111111"));
+        var it = anOrder().paid().then(order -> order.pickup().ready(null, "111111"));
 
-        does(it, FulfilmentRules::withdrawReadiness);
+        does(it, locked -> locked.pickup().withdrawReadiness());
 
         assertThat(it.event(OrderEvent.ReadinessWithdrawn.class).version())
                 .isEqualTo(it.order.version());
         assertThat(it.order.status()).isEqualTo(OrderStatus.PREPARING);
         assertThat(it.order.dueAt()).isNull();
-        does(it, rules -> rules.ready(null, "222222"));
-        assertThat(does(it, rules -> rules.collect("111111", StoredOrder.CUSTOMER, "Park")))
+        does(it, locked -> locked.pickup().ready(null, "222222"));
+        assertThat(
+                        does(
+                                it,
+                                locked ->
+                                        locked.pickup()
+                                                .collect("111111", StoredOrder.CUSTOMER, "Park")))
                 .isEqualTo(new Outcome.WrongCode());
     }
 
@@ -494,18 +504,18 @@ class FulfilmentRulesTest {
                         List.of(),
                         Tariff.flat(0, null, List.of("JP", "FR")));
 
-        assertThat(does(it, rules -> rules.changeAddress(in("US"), false)))
+        assertThat(does(it, locked -> locked.fulfilment().changeAddress(in("US"), false)))
                 .isEqualTo(new Outcome.CountryNotServed());
-        assertThat(does(it, rules -> rules.changeAddress(in("KR"), false)))
+        assertThat(does(it, locked -> locked.fulfilment().changeAddress(in("KR"), false)))
                 .isInstanceOf(Outcome.Done.class);
-        assertThat(does(it, rules -> rules.changeAddress(in("JP"), false)))
+        assertThat(does(it, locked -> locked.fulfilment().changeAddress(in("JP"), false)))
                 .isInstanceOf(Outcome.Done.class);
         it.paid();
-        assertThat(does(it, rules -> rules.changeAddress(in("FR"), false)))
+        assertThat(does(it, locked -> locked.fulfilment().changeAddress(in("FR"), false)))
                 .isEqualTo(new Outcome.CountryIsFixed());
-        assertThat(does(it, rules -> rules.changeAddress(in("US"), true)))
+        assertThat(does(it, locked -> locked.fulfilment().changeAddress(in("US"), true)))
                 .isEqualTo(new Outcome.CountryNotServed());
-        assertThat(does(it, rules -> rules.changeAddress(in("FR"), true)))
+        assertThat(does(it, locked -> locked.fulfilment().changeAddress(in("FR"), true)))
                 .isInstanceOf(Outcome.Done.class);
     }
 
@@ -515,8 +525,8 @@ class FulfilmentRulesTest {
         var refunded = anOrder(TO_ADDRESS).delivered();
         refunded.refund(StoredOrder.BAROLO, 1, false);
 
-        does(whole, FulfilmentRules::withdrawDelivery);
-        does(refunded, FulfilmentRules::withdrawDelivery);
+        does(whole, locked -> locked.shipping().withdrawDelivery());
+        does(refunded, locked -> locked.shipping().withdrawDelivery());
 
         assertThat(whole.order.handover().contentsChangedAt()).isNull();
         assertThat(refunded.order.handover().contentsChangedAt()).isEqualTo(refunded.now);
@@ -530,8 +540,8 @@ class FulfilmentRulesTest {
         trial.authorized().mode = StoredOrder.WON;
         trial.committed().answered(new PaymentProvider.Captured());
 
-        does(unpaid, FulfilmentRules::holdForReview);
-        does(trial, FulfilmentRules::holdForReview);
+        does(unpaid, locked -> locked.holds().holdForReview());
+        does(trial, locked -> locked.holds().holdForReview());
 
         assertThat(unpaid.order.hold()).isNull();
         assertThat(trial.order.hold()).isEqualTo(FulfilmentHold.TEST_PAYMENT);

@@ -221,10 +221,10 @@ class OfflinePaymentRulesTest {
 
     @Test
     void no_money_is_taken_for_bottles_that_cannot_be_handed_over() {
-        chosen(AT_PICKUP).then(it -> it.fulfilment().holdForReview());
+        chosen(AT_PICKUP).then(it -> it.holds().holdForReview());
         assertThat(atCounter(CODE, TOTAL)).isEqualTo(new Outcome.OnHold(FulfilmentHold.REVIEW));
 
-        stored.then(it -> it.fulfilment().endReview());
+        stored.then(it -> it.holds().endReview());
         for (int i = 0; i < Pickup.WRONG_CODES_MAX; i++) {
             atCounter("000000", TOTAL);
         }
@@ -390,7 +390,7 @@ class OfflinePaymentRulesTest {
     @Test
     void a_withdrawn_payment_leaves_the_order_unpaid_for_the_time_that_was_left() {
         var mistake = paid();
-        stored.at(day(2)).then(it -> it.fulfilment().ready(null, "1"));
+        stored.at(day(2)).then(it -> it.pickup().ready(null, "1"));
 
         withdraw(mistake);
 
@@ -456,7 +456,7 @@ class OfflinePaymentRulesTest {
     void a_reopened_order_ends_if_the_till_sells_its_bottles() {
         withdraw(paid());
 
-        stored.then(it -> it.fulfilment().setShort(true)).due();
+        stored.then(it -> it.holds().setShort(true)).due();
 
         assertThat(stored.order.reason()).isEqualTo(CancelReason.SOLD_AT_COUNTER);
     }
@@ -527,7 +527,7 @@ class OfflinePaymentRulesTest {
         assertThat(successor.offlinePayment().entries())
                 .map(MoneyEntry::id)
                 .containsExactly(part.id(), late.id());
-        assertThat(successor.surplus()).isZero();
+        assertThat(successor.offline().surplus()).isZero();
 
         stored.replaced = new StoredOrder(successor);
         assertThat(reinstate(late, 0)).isEqualTo(new Placed(successor));
@@ -564,7 +564,7 @@ class OfflinePaymentRulesTest {
 
         assertThat(((PaymentMethodChosen) dearer.batch.events().getLast()).amount())
                 .isEqualTo(1_000);
-        assertThat(refused.order.surplus()).isEqualTo(TOTAL);
+        assertThat(refused.order.offline().surplus()).isEqualTo(TOTAL);
         assertThat(
                         refused.<Object>change(it ->
                                 it.reinstatement()
@@ -604,7 +604,7 @@ class OfflinePaymentRulesTest {
         assertBooked(ReturnedMoney.Kind.CORRECTION, TOTAL);
         assertMoney(PREPARING, REST, 0);
         assertThat(collect()).isEqualTo(new Outcome.OnHold(FulfilmentHold.UNPAID));
-        stored.then(it -> it.fulfilment().ready(null, "1")).assertUnchanged();
+        stored.then(it -> it.pickup().ready(null, "1")).assertUnchanged();
 
         atCounter(CODE, REST);
         assertBooked(ReturnedMoney.Kind.PAYMENT, -REST);
@@ -642,7 +642,7 @@ class OfflinePaymentRulesTest {
     void a_pay_out_whose_record_was_lost_can_be_entered_while_the_order_is_in_doubt() {
         paid();
         receive(1_000);
-        stored.cancelled().then(it -> it.repairs().setInDoubt(true));
+        stored.cancelled().then(it -> it.holds().setInDoubt(true));
         assertThat(OrderView.forStaff(stored.order).directPayment().inDoubt()).isTrue();
 
         record(entry(Kind.GIVEN_BACK, 1_000), false);
@@ -674,7 +674,7 @@ class OfflinePaymentRulesTest {
 
     @Test
     void the_counter_takes_no_money_for_an_order_that_is_in_doubt() {
-        chosen(AT_PICKUP).then(it -> it.repairs().setInDoubt(true));
+        chosen(AT_PICKUP).then(it -> it.holds().setInDoubt(true));
 
         assertThat(atCounter(CODE, TOTAL)).isEqualTo(new Outcome.OnHold(FulfilmentHold.IN_DOUBT));
         stored.assertUnchanged();
@@ -860,12 +860,15 @@ class OfflinePaymentRulesTest {
     }
 
     private Outcome collect() {
-        return stored.change(it -> it.fulfilment().collect(CODE, CUSTOMER, "Mina"));
+        return stored.change(it -> it.pickup().collect(CODE, CUSTOMER, "Mina"));
     }
 
     private void assertMoney(OrderStatus status, long missing, long surplus) {
         assertThat(stored.order)
-                .extracting(Order::status, Order::moneyMissing, Order::surplus)
+                .extracting(
+                        Order::status,
+                        order -> order.offline().moneyMissing(),
+                        order -> order.offline().surplus())
                 .containsExactly(status, missing, surplus);
     }
 

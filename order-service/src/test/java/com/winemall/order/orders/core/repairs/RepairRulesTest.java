@@ -39,24 +39,23 @@ class RepairRulesTest {
 
     @Test
     void after_a_data_loss_an_order_that_waits_in_a_store_is_not_handed_over() {
-        var it = anOrder().paid().then(order -> order.fulfilment().ready(null, "123456"));
+        var it = anOrder().paid().then(order -> order.pickup().ready(null, "123456"));
 
         it.isShippingStopped = true;
 
         it.then(order ->
-                assertThat(order.fulfilment().collect("123456", StoredOrder.CUSTOMER, "Choi"))
+                assertThat(order.pickup().collect("123456", StoredOrder.CUSTOMER, "Choi"))
                         .isEqualTo(new FulfilmentRules.Outcome.ShippingStopped()));
         assertThat(it.order.status()).isEqualTo(OrderStatus.READY);
     }
 
     @Test
     void a_short_order_is_not_sent_also_after_a_doubt_has_ended() {
-        var it = inDoubt(anOrder().paid(), true).then(order -> order.fulfilment().setShort(true));
+        var it = inDoubt(anOrder().paid(), true).then(order -> order.holds().setShort(true));
 
         assertThat(ship(inDoubt(it, false)))
                 .isEqualTo(new FulfilmentRules.Outcome.OnHold(FulfilmentHold.SHORT));
-        assertThat(ship(it.then(order -> order.fulfilment().setShort(false))))
-                .isInstanceOf(Done.class);
+        assertThat(ship(it.then(order -> order.holds().setShort(false)))).isInstanceOf(Done.class);
     }
 
     @Test
@@ -76,9 +75,9 @@ class RepairRulesTest {
 
         assertThat(it.disputed(dispute(DisputeStatus.CLOSED)).order.hold())
                 .isEqualTo(FulfilmentHold.IN_DOUBT);
-        it.then(locked -> locked.fulfilment().holdForReview());
+        it.then(locked -> locked.holds().holdForReview());
         assertThat(inDoubt(it, false).order.hold()).isEqualTo(FulfilmentHold.REVIEW);
-        assertThat(it.then(locked -> locked.fulfilment().endReview()).order.hold()).isNull();
+        assertThat(it.then(locked -> locked.holds().endReview()).order.hold()).isNull();
     }
 
     @Test
@@ -225,7 +224,7 @@ class RepairRulesTest {
     }
 
     private static StoredOrder inDoubt(StoredOrder order, boolean inDoubt) {
-        return order.then(it -> it.repairs().setInDoubt(inDoubt));
+        return order.then(it -> it.holds().setInDoubt(inDoubt));
     }
 
     private static FulfilmentRules.Outcome ship(StoredOrder order) {

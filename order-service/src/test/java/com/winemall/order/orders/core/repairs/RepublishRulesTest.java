@@ -50,20 +50,20 @@ class RepublishRulesTest {
 
     @Test
     void only_the_present_step_of_a_pick_up_is_republished() {
-        var it = anOrder().paid().then(order -> order.fulfilment().ready(null, "123456"));
+        var it = anOrder().paid().then(order -> order.pickup().ready(null, "123456"));
         long until = it.order.handover().pickup().collectBy().getEpochSecond();
         assertThat(items(it)).containsExactly("ORDER_PAID", "ORDER_READY " + until);
 
-        it.then(order -> order.fulfilment().collect("123456", CUSTOMER, "Mina"));
+        it.then(order -> order.pickup().collect("123456", CUSTOMER, "Mina"));
         assertThat(items(it)).containsExactly("ORDER_PAID", "ORDER_COLLECTED");
     }
 
     @Test
     void a_shipment_is_republished_until_it_is_delivered() {
-        var it = anOrder(TO_ADDRESS).paid().then(order -> order.fulfilment().ship(PARCEL));
+        var it = anOrder(TO_ADDRESS).paid().then(order -> order.shipping().ship(PARCEL));
         assertThat(items(it)).containsExactly("ORDER_PAID", "ORDER_SHIPPED 1");
 
-        it.then(order -> order.fulfilment().deliver());
+        it.then(order -> order.shipping().deliver());
         assertThat(items(it)).containsExactly("ORDER_PAID");
     }
 

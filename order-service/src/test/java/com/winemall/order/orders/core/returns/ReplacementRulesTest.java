@@ -72,8 +72,8 @@ class ReplacementRulesTest {
         var collected =
                 anOrder()
                         .paid()
-                        .then(order -> order.fulfilment().ready(null, "111111"))
-                        .then(order -> order.fulfilment().collect("111111", CUSTOMER, "Lee"));
+                        .then(order -> order.pickup().ready(null, "111111"))
+                        .then(order -> order.pickup().collect("111111", CUSTOMER, "Lee"));
         var text = StoredOrder.SEOUL;
         var removed = new Store(StoredOrder.STORE.id(), text, text, text, "1", true, true);
         var open = new Store(new StoreId(new UUID(1, 2)), text, text, text, "2");
@@ -153,7 +153,7 @@ class ReplacementRulesTest {
 
     private static FulfilmentRules.Outcome ship(StoredOrder replacement, StoredOrder first) {
         replacement.replaced = first;
-        return replacement.change(locked -> locked.fulfilment().ship(PARCEL));
+        return replacement.change(locked -> locked.shipping().ship(PARCEL));
     }
 
     private static Outcome replace(StoredOrder order, ProductId wine, int quantity) {

@@ -125,9 +125,9 @@ class WithdrawalRulesTest {
 
     @Test
     void no_return_is_awaited_of_an_order_that_never_left_and_is_cancelled() {
-        var unsent = anOrder(TO_ADDRESS).paid().then(locked -> locked.fulfilment().ship(PARCEL));
+        var unsent = anOrder(TO_ADDRESS).paid().then(locked -> locked.shipping().ship(PARCEL));
         unsent.announce(ALMAVIVA, 2);
-        unsent.then(locked -> locked.fulfilment().withdrawShipment());
+        unsent.then(locked -> locked.shipping().withdrawShipment());
 
         unsent.cancel(BY_CUSTOMER, ALMAVIVA, 1);
         assertThat(unsent.withdrawals.values())

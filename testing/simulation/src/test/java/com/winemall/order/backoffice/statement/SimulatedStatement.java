@@ -61,7 +61,7 @@ public final class SimulatedStatement {
                         order.saleId(),
                         order.status().isEnded(),
                         order.bill(),
-                        order.keptForBox(),
+                        order.billing().keptForBox(),
                         null,
                         order.conditions().vatPercent(),
                         paidAt,

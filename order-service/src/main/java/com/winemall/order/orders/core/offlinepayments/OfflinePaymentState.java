@@ -1,0 +1,129 @@
+package com.winemall.order.orders.core.offlinepayments;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.PaymentMethod;
+import com.winemall.order.orders.core.Internal;
+import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.OrderRevision.Change;
+import com.winemall.order.orders.core.OrderState;
+import com.winemall.order.orders.core.OrderStatus;
+import com.winemall.order.orders.core.fulfilment.FulfilmentHold;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// What follows for an order from its [OfflinePayment]: the money that is missing or too much, and
+/// whether that payment was corrected or came late. An order without one lacks nothing.
+public final class OfflinePaymentState {
+
+    private final Order order;
+    private final OrderState state;
+
+    @Internal
+    public OfflinePaymentState(Order order, OrderState state) {
+        this.order = order;
+        this.state = state;
+    }
+
+    public boolean isAwaited() {
+        return state.offlinePayment != null && order.awaitsPayment();
+    }
+
+    public boolean paysAtPickup() {
+        return state.offlinePayment != null
+                && state.offlinePayment.method() == PaymentMethod.AT_PICKUP;
+    }
+
+    /// Returns whether product-service has yet to confirm the deadline of an offline payment.
+    public boolean awaitsLongerHold() {
+        return state.offlinePayment != null
+                && order.awaitsPayment()
+                && state.offlinePayment
+                        .keptUntil()
+                        .isAfter(Objects.requireNonNull(state.paymentDueAt));
+    }
+
+    /// Returns whether the order is NOTPAYED although staff have recorded enough money.
+    public boolean isCovered() {
+        return state.offlinePayment != null
+                && state.status == OrderStatus.NOTPAYED
+                && amountToCover() == 0;
+    }
+
+    public long amountToCover() {
+        return Math.max(0, order.total() - Objects.requireNonNull(state.offlinePayment).received());
+    }
+
+    /// Returns the recorded money beyond the order's payment, in minor units. It is negative if an
+    /// entry that has paid the order was withdrawn, and 0 while the money may still become its
+    /// payment.
+    public long moneyBalance() {
+        var offline = state.offlinePayment;
+        return offline == null
+                        || state.status.isUndecided()
+                        || (order.awaitsPayment() && offline.used() == 0)
+                ? 0
+                : offline.received() - offline.used();
+    }
+
+    /// Returns what the customer still has to pay at pick-up or by transfer, in minor units.
+    public long moneyMissing() {
+        return state.offlinePayment != null && state.status == OrderStatus.NOTPAYED
+                ? amountToCover()
+                : Math.max(0, -moneyBalance());
+    }
+
+    /// Returns the money that came too late or was too much, in minor units. Staff have to give it
+    /// back.
+    public long surplus() {
+        return Math.max(0, moneyBalance());
+    }
+
+    /// Returns whether the order was paid once, and staff have withdrawn that payment. Its stock
+    /// stays committed whatever its status is, because the saga cannot take a commit back (ADR 98).
+    public boolean isReopened() {
+        return state.isReopened;
+    }
+
+    /// Returns whether the till has sold the bottles of a reopened order.
+    public boolean hasLostItsBottles() {
+        return state.isReopened && state.isShort && state.status == OrderStatus.NOTPAYED;
+    }
+
+    /// Returns whether the books have taken the order's sale back until its missing money arrives.
+    /// That happens to an order which cannot be reopened.
+    public boolean isCorrected() {
+        return state.isCorrected;
+    }
+
+    public @Nullable OrderId reinstates() {
+        return state.reinstates;
+    }
+
+    public @Nullable OrderId reinstatedAs() {
+        return state.reinstatedAs;
+    }
+
+    void setOfflinePayment(OfflinePayment next) {
+        order.revision().edit().offlinePayment = next;
+        order.wakeIfDecided();
+    }
+
+    /// Undoes [Order#markPaid], and all that staff have done since to prepare the order.
+    void reopen() {
+        order.require(OrderStatus.PREPARING);
+        var next = order.revision().edit();
+        next.isReopened = true;
+        next.hold = state.hold == FulfilmentHold.TEST_PAYMENT ? null : state.hold;
+        next.packedAt = null;
+        next.addressChangedAt = null;
+        order.move(OrderStatus.NOTPAYED, state.paymentDueAt);
+    }
+
+    void setCorrected(boolean isCorrected) {
+        order.revision().edit(Change.INTERNAL).isCorrected = isCorrected;
+    }
+
+    void reinstateAs(OrderId successor) {
+        order.revision().edit().reinstatedAs = successor;
+    }
+}
