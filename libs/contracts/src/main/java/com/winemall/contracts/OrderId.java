@@ -1,7 +1,6 @@
 package com.winemall.contracts;
 
 import com.fasterxml.jackson.annotation.JsonValue;
-import java.text.Normalizer;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
@@ -21,10 +20,7 @@ public record OrderId(@JsonValue UUID value) implements Id<OrderId> {
     /// Separators are ignored and any eight hexadecimal digits in a row count, because a bank
     /// prints the number with a hyphen, or directly after a name: `LEE6D81-0917`.
     public static List<String> numbersIn(String text) {
-        var plain =
-                Normalizer.normalize(text, Normalizer.Form.NFKC)
-                        .toLowerCase(Locale.ROOT)
-                        .replaceAll("[^\\p{L}\\p{N}]", "");
+        var plain = Alphanumerics.of(text).toLowerCase(Locale.ROOT);
         return NUMBER_AHEAD.matcher(plain).results().map(it -> it.group(1)).toList();
     }
 

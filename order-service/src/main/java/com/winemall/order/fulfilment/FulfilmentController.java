@@ -13,10 +13,10 @@ import com.winemall.order.orders.core.fulfilment.Fulfilment;
 import com.winemall.order.orders.core.fulfilment.FulfilmentRules.Outcome;
 import com.winemall.order.orders.core.fulfilment.Store;
 import com.winemall.order.orders.core.fulfilment.StoreId;
-import com.winemall.order.orders.core.offlinepayments.MoneyEntry;
 import com.winemall.order.orders.core.offlinepayments.MoneyEntry.Means;
 import com.winemall.order.orders.core.offlinepayments.OfflinePaymentRules.NewEntry;
 import com.winemall.order.orders.web.CustomerAction;
+import com.winemall.order.orders.web.MoneyEntryForm;
 import com.winemall.order.orders.web.NewFulfilment;
 import com.winemall.order.orders.web.NoStaffDecision;
 import com.winemall.order.orders.web.OrderProblem;
@@ -636,12 +636,7 @@ class FulfilmentController {
     /// @param id is made by the client; the same id again records nothing
     /// @param amount exactly what is missing, in minor units
     record CounterPayment(@NotNull UUID id, @NotNull Means means, @Positive long amount)
-            implements StrictBody {
-
-        NewEntry by(Caller caller) {
-            return new NewEntry(id, MoneyEntry.Kind.RECEIVED, means, amount, caller.name());
-        }
-    }
+            implements MoneyEntryForm {}
 
     /// @param note to the courier; if absent, the order has none
     record AddressChange(

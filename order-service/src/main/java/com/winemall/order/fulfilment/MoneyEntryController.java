@@ -8,13 +8,13 @@ import com.winemall.order.orders.core.offlinepayments.MoneyEntry;
 import com.winemall.order.orders.core.offlinepayments.MoneyEntry.Kind;
 import com.winemall.order.orders.core.offlinepayments.MoneyEntry.Means;
 import com.winemall.order.orders.core.offlinepayments.OfflinePaymentRules;
+import com.winemall.order.orders.web.MoneyEntryForm;
 import com.winemall.order.orders.web.NoStaffDecision;
 import com.winemall.order.orders.web.OrderView;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import com.winemall.starter.web.ProblemCodes;
-import com.winemall.starter.web.StrictBody;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
@@ -92,9 +92,7 @@ class MoneyEntryController {
     })
     @PostMapping("/api/orders/{id}/money-entries")
     OrderView record(Caller caller, @PathVariable UUID id, @Valid @RequestBody NewMoneyEntry body) {
-        var entry =
-                new OfflinePaymentRules.NewEntry(
-                        body.id(), body.kind(), body.means(), body.amount(), caller.name());
+        var entry = body.by(caller);
         return change(id, it -> it.record(entry, Boolean.TRUE.equals(body.acceptDifference())));
     }
 
@@ -136,5 +134,5 @@ class MoneyEntryController {
             @NotNull Means means,
             @Positive @Max(MoneyEntry.AMOUNT_MAX) long amount,
             @Nullable Boolean acceptDifference)
-            implements StrictBody {}
+            implements MoneyEntryForm {}
 }

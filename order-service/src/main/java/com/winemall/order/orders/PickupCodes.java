@@ -1,5 +1,6 @@
 package com.winemall.order.orders;
 
+import com.winemall.order.orders.core.fulfilment.Pickup;
 import java.security.SecureRandom;
 
 /// The codes that customers show at the counter.
@@ -9,8 +10,7 @@ public final class PickupCodes {
 
     private PickupCodes() {}
 
-    /// Six digits are enough, because `Pickup` limits the number of wrong guesses.
     public static String next() {
-        return "%06d".formatted(RANDOM.nextInt(1_000_000));
+        return Pickup.codeOf(RANDOM.nextLong());
     }
 }

@@ -82,7 +82,7 @@ public class PayOrderHandler {
             return new Outcome.Busy();
         }
         try {
-            var terms = termsVersions.inForce();
+            var terms = termsVersions.resolve(null);
             return checkouts
                     .change(
                             command.orderId(),

@@ -1,7 +1,7 @@
 package com.winemall.order.settings;
 
+import com.winemall.contracts.Alphanumerics;
 import com.winemall.settings.CurrentSettings;
-import java.text.Normalizer;
 import java.util.Locale;
 import org.apache.commons.validator.routines.IBANValidator;
 import org.apache.commons.validator.routines.checkdigit.IBANCheckDigit;
@@ -26,11 +26,7 @@ class AccountNumbers {
     /// Returns whether the number begins like an IBAN (ISO 13616), with two letters and two digits,
     /// but is none. Domestic numbers, such as those of Korea, have no common check.
     static boolean isWrongIban(String number) {
-        var plain =
-                Normalizer.normalize(number, Normalizer.Form.NFKC)
-                        .toUpperCase(Locale.ROOT)
-                        .replaceAll("[^\\p{L}\\p{N}]", "")
-                        .replaceFirst("^IBAN", "");
+        var plain = Alphanumerics.of(number).toUpperCase(Locale.ROOT).replaceFirst("^IBAN", "");
         if (!plain.matches("[A-Z]{2}\\d{2}.*")) {
             return false;
         }

@@ -26,16 +26,6 @@ public class TermsVersions {
         this.inFiles = LegalDirectory.versions("terms", directory);
     }
 
-    /// Returns the version that the shop shows now; null if the directory of texts has no terms.
-    public @Nullable String inForce() {
-        var published = settings.get().texts().terms();
-        if (published != null) {
-            return published.version();
-        }
-        var files = inFiles;
-        return files.isEmpty() ? null : files.getLast();
-    }
-
     /// Returns the version that an order stores: the one that its request names, or else the one in
     /// force. Call this outside a transaction. A known version costs no query.
     ///
@@ -56,6 +46,16 @@ public class TermsVersions {
                     "termsVersion", "must be one of the versions in GET /api/shop/terms");
         }
         return version;
+    }
+
+    /// Returns the version that the shop shows now; null if the directory of texts has no terms.
+    private @Nullable String inForce() {
+        var published = settings.get().texts().terms();
+        if (published != null) {
+            return published.version();
+        }
+        var files = inFiles;
+        return files.isEmpty() ? null : files.getLast();
     }
 
     private boolean isKnown(String version) {

@@ -3,12 +3,12 @@ package com.winemall.order.orders.persistence;
 import static com.winemall.order.orders.persistence.OrderRows.SELECT;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
+import com.winemall.contracts.Alphanumerics;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PaymentMethod;
 import com.winemall.order.orders.OrderList;
 import com.winemall.order.orders.OrderList.Search;
 import com.winemall.order.orders.core.Order;
-import java.text.Normalizer;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -251,10 +251,7 @@ class JdbcOrderList implements OrderList {
         if (text != null) {
             values.put("text", text);
             values.put("numbers", OrderId.numbersIn(text).toArray(String[]::new));
-            values.put(
-                    "plain",
-                    Normalizer.normalize(text, Normalizer.Form.NFKC)
-                            .replaceAll("[^\\p{L}\\p{N}]", ""));
+            values.put("plain", Alphanumerics.of(text));
         }
         values.put("start", Objects.toString(search.placed().start(), null));
         values.put("end", Objects.toString(search.placed().end(), null));

@@ -11,7 +11,6 @@ import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderStatus;
 import com.winemall.order.orders.core.billing.LineItem;
 import com.winemall.order.orders.core.offlinepayments.MoneyEntry;
-import com.winemall.order.orders.core.offlinepayments.OfflinePaymentRules.NewEntry;
 import com.winemall.order.orders.core.offlinepayments.ReinstatementRules.Outcome;
 import com.winemall.order.shop.DataLossGate;
 import com.winemall.order.shop.UnclaimedStock;
@@ -164,10 +163,5 @@ class ReinstatementController {
             @NotNull UUID id,
             @NotNull MoneyEntry.Means means,
             @Positive @Max(MoneyEntry.AMOUNT_MAX) long amount)
-            implements StrictBody {
-
-        NewEntry by(Caller staff) {
-            return new NewEntry(id, MoneyEntry.Kind.RECEIVED, means, amount, staff.name());
-        }
-    }
+            implements MoneyEntryForm {}
 }

@@ -107,9 +107,8 @@ class PaymentNoticeHandler {
         return switch (outcome) {
             case PayOrder.Outcome.Busy _ -> false;
             // The provider's window may have charged the customer anyway. Unless an online payment
-            // is under
-            // way, the provider is asked to repeat the webhook, which then finds the order paid or
-            // ended.
+            // is under way, the provider is asked to repeat the webhook, which then finds the order
+            // paid or ended.
             case PayOrder.Outcome.Refusal refusal ->
                     refusal.order().status() == OrderStatus.PAYING
                             && refusal.order().offlinePayment() == null;

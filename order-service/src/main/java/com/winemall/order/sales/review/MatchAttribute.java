@@ -40,6 +40,7 @@ enum MatchAttribute {
                 address.country()
                         + address.postalCode()
                         + (address.postalCode().isEmpty() ? address.lines() : address.street());
+        // Unlike `Alphanumerics`, NFKD also drops accents, which two accounts may type differently.
         return hash(
                 event,
                 Normalizer.normalize(text, Normalizer.Form.NFKD)

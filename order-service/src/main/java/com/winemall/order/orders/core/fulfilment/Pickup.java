@@ -27,6 +27,12 @@ public record Pickup(
         this(storeId, code, collectBy, 0, null, null);
     }
 
+    /// Returns the code that follows from a random number. Six digits are enough, because the
+    /// number of wrong guesses is limited.
+    public static String codeOf(long random) {
+        return "%06d".formatted(Math.floorMod(random, 1_000_000));
+    }
+
     /// Returns how long codes are still refused, or zero if a code can be entered now.
     Duration pauseLeft(Instant now) {
         return pausedUntil == null || !now.isBefore(pausedUntil)

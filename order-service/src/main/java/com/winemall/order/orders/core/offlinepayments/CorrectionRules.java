@@ -109,12 +109,7 @@ public record CorrectionRules(Order order, OrderBatch batch) {
         var code =
                 Objects.requireNonNullElseGet(
                         order.handover().code(),
-                        () ->
-                                "%06d"
-                                        .formatted(
-                                                Math.floorMod(
-                                                        batch.ids.get().getLeastSignificantBits(),
-                                                        1_000_000)));
+                        () -> Pickup.codeOf(batch.ids.get().getLeastSignificantBits()));
         return new Pickup(Objects.requireNonNull(order.handover().storeId()), code, batch.now);
     }
 

@@ -1,0 +1,28 @@
+package com.winemall.order.orders.web;
+
+import com.winemall.order.orders.core.offlinepayments.MoneyEntry;
+import com.winemall.order.orders.core.offlinepayments.OfflinePaymentRules.NewEntry;
+import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.StrictBody;
+import java.util.UUID;
+
+/// The part of a request with which staff record money. Each call has a record of its own, because
+/// generated clients know their schemas by name.
+public interface MoneyEntryForm extends StrictBody {
+
+    /// The client makes the id, and the same id again records nothing.
+    UUID id();
+
+    MoneyEntry.Means means();
+
+    /// The amount is in minor units.
+    long amount();
+
+    default MoneyEntry.Kind kind() {
+        return MoneyEntry.Kind.RECEIVED;
+    }
+
+    default NewEntry by(Caller staff) {
+        return new NewEntry(id(), kind(), means(), amount(), staff.name());
+    }
+}
