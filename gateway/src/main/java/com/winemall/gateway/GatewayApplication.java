@@ -3,7 +3,7 @@ package com.winemall.gateway;
 import com.winemall.settings.Providers;
 import com.winemall.settings.ServiceKeys;
 import com.winemall.settings.ShopUrl;
-import com.winemall.settings.Trial;
+import com.winemall.settings.TrialMode;
 import com.winemall.tokens.TokenDecoder;
 import com.winemall.tokens.TokenProperties;
 import java.time.Clock;
@@ -16,7 +16,7 @@ import org.springframework.core.env.Environment;
 
 @SpringBootApplication
 @ConfigurationPropertiesScan
-@EnableConfigurationProperties({Trial.class, ShopUrl.class, TokenProperties.class})
+@EnableConfigurationProperties({TrialMode.class, ShopUrl.class, TokenProperties.class})
 public class GatewayApplication {
 
     public static void main(String[] arguments) {

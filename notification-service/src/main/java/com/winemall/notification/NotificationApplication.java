@@ -1,6 +1,6 @@
 package com.winemall.notification;
 
-import com.winemall.settings.Retention;
+import com.winemall.settings.RetentionPeriods;
 import com.winemall.settings.ShopUrl;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
@@ -9,7 +9,7 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 
 @SpringBootApplication
 @ConfigurationPropertiesScan
-@EnableConfigurationProperties({Retention.class, ShopUrl.class})
+@EnableConfigurationProperties({RetentionPeriods.class, ShopUrl.class})
 public class NotificationApplication {
 
     public static void main(String[] arguments) {

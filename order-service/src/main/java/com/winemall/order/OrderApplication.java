@@ -6,9 +6,9 @@ import com.winemall.order.orders.core.fulfilment.FulfilmentSettings;
 import com.winemall.order.orders.core.payments.PaymentMode;
 import com.winemall.order.orders.core.payments.PaymentSettings;
 import com.winemall.settings.CurrentSettings;
-import com.winemall.settings.Retention;
+import com.winemall.settings.RetentionPeriods;
 import com.winemall.settings.ShopUrl;
-import com.winemall.settings.Trial;
+import com.winemall.settings.TrialMode;
 import com.winemall.spreadsheets.ColumnChoices;
 import com.winemall.starter.database.pubsub.PostgresNotifications;
 import java.util.function.Supplier;
@@ -21,7 +21,7 @@ import org.springframework.context.annotation.Import;
 
 @SpringBootApplication
 @ConfigurationPropertiesScan
-@EnableConfigurationProperties({Retention.class, ShopUrl.class, Trial.class})
+@EnableConfigurationProperties({RetentionPeriods.class, ShopUrl.class, TrialMode.class})
 @Import({ColumnChoices.class, PostgresNotifications.class})
 public class OrderApplication {
 
@@ -30,7 +30,7 @@ public class OrderApplication {
     }
 
     @Bean
-    Supplier<PaymentMode> paymentMode(CurrentSettings settings, Trial trial) {
+    Supplier<PaymentMode> paymentMode(CurrentSettings settings, TrialMode trial) {
         return settings.derive(
                 shop -> new PaymentMode(shop.region().currency().getCurrencyCode(), trial.trial()));
     }

@@ -2,7 +2,7 @@ package com.winemall.order;
 
 import com.winemall.order.orders.core.payments.PaymentMode;
 import com.winemall.settings.CurrentSettings;
-import com.winemall.settings.Trial;
+import com.winemall.settings.TrialMode;
 import java.util.function.Supplier;
 
 /// Lets a test turn the running service into a trial, which would otherwise take another start.
@@ -14,8 +14,8 @@ public final class TrialSwitch implements Supplier<PaymentMode> {
 
     TrialSwitch(CurrentSettings settings) {
         var application = new OrderApplication();
-        live = application.paymentMode(settings, new Trial(false));
-        trial = application.paymentMode(settings, new Trial(true));
+        live = application.paymentMode(settings, new TrialMode(false));
+        trial = application.paymentMode(settings, new TrialMode(true));
     }
 
     /// The rules of orders see the change with the next version of the shop's settings.

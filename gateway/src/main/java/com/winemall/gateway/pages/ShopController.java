@@ -4,7 +4,7 @@ import com.winemall.contracts.LocalizedText;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.LegalText;
 import com.winemall.settings.Look;
-import com.winemall.settings.Trial;
+import com.winemall.settings.TrialMode;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.PermitAll;
 import java.time.Duration;
@@ -42,7 +42,7 @@ class ShopController {
             ShopProperties properties,
             CurrentSettings settings,
             PublishedFiles published,
-            Trial trial) {
+            TrialMode trial) {
         this.settings = settings;
         this.published = published;
         this.terms = LegalFiles.read("terms", properties.texts());

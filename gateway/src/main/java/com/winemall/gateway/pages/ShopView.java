@@ -9,7 +9,7 @@ import com.winemall.contracts.PaymentMethod;
 import com.winemall.settings.AdultsOnly;
 import com.winemall.settings.OfferedMethod;
 import com.winemall.settings.ShopSettings;
-import com.winemall.settings.Trial;
+import com.winemall.settings.TrialMode;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -66,7 +66,7 @@ record ShopView(
         @JsonInclude(ALWAYS) String zone,
         List<PaymentMethod> waysToPay) {
 
-    static ShopView of(ShopSettings settings, Trial trial, String terms, String privacy) {
+    static ShopView of(ShopSettings settings, TrialMode trial, String terms, String privacy) {
         var merchant = settings.merchant();
         var region = settings.region();
         var look = settings.look();

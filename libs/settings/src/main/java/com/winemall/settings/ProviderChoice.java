@@ -9,7 +9,7 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 
 /// Writes the chosen [Providers] into their settings, so that the adapters' conditions need no
-/// defaults of their own. Outside the local mall, any simulator makes the shop a [Trial].
+/// defaults of their own. Outside the local mall, any simulator puts the shop into [TrialMode].
 final class ProviderChoice implements EnvironmentPostProcessor {
 
     private static final String TRIAL = "winemall.shop.trial";

@@ -5,7 +5,7 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.notification.content.MailKind;
-import com.winemall.settings.Retention;
+import com.winemall.settings.RetentionPeriods;
 import com.winemall.starter.jobs.RetentionPolicy;
 import com.winemall.starter.jobs.RetentionPolicyProvider;
 import java.time.Clock;
@@ -41,10 +41,10 @@ public class MailRetention implements RetentionPolicyProvider {
                     .toArray(String[]::new);
 
     private final JdbcClient jdbc;
-    private final Retention retention;
+    private final RetentionPeriods retention;
     private final Clock clock;
 
-    MailRetention(JdbcClient jdbc, Retention retention, Clock clock) {
+    MailRetention(JdbcClient jdbc, RetentionPeriods retention, Clock clock) {
         this.jdbc = jdbc;
         this.retention = retention;
         this.clock = clock;

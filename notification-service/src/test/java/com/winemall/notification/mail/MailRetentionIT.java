@@ -13,7 +13,7 @@ import com.winemall.notification.content.FulfilmentMail;
 import com.winemall.notification.content.OrderMail;
 import com.winemall.notification.mail.Addressee.Customer;
 import com.winemall.notification.mail.MailQueries.MailSummary;
-import com.winemall.settings.Retention;
+import com.winemall.settings.RetentionPeriods;
 import com.winemall.starter.web.Paging;
 import com.winemall.test.NeedsBackends;
 import com.winemall.test.TestClock;
@@ -29,7 +29,9 @@ class MailRetentionIT {
     private final MailDatabase database = MailDatabase.empty();
     private final MailRetention retention =
             new MailRetention(
-                    database.jdbc, new Retention(Duration.ZERO, Duration.ZERO), TestClock.RUNNING);
+                    database.jdbc,
+                    new RetentionPeriods(Duration.ZERO, Duration.ZERO),
+                    TestClock.RUNNING);
 
     @Test
     void no_address_of_a_former_customer_is_left() {

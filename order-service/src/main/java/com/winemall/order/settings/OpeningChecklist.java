@@ -9,7 +9,7 @@ import com.winemall.order.orders.core.payments.PaymentProvider;
 import com.winemall.order.orders.core.payments.PaymentStatus;
 import com.winemall.order.settings.SettingsHistory.SettingsChange;
 import com.winemall.settings.ShopSettings;
-import com.winemall.settings.Trial;
+import com.winemall.settings.TrialMode;
 import com.winemall.starter.web.ProblemException;
 import java.util.EnumSet;
 import java.util.List;
@@ -28,14 +28,14 @@ class OpeningChecklist {
     private final SettingsHistory history;
     private final Orders orders;
     private final Payments payments;
-    private final Trial trial;
+    private final TrialMode trial;
 
     OpeningChecklist(
             PaymentProvider provider,
             SettingsHistory history,
             Orders orders,
             Payments payments,
-            Trial trial) {
+            TrialMode trial) {
         this.provider = provider;
         this.history = history;
         this.orders = orders;

@@ -11,7 +11,7 @@ import com.winemall.firstcome.admission.AccountDeletions;
 import com.winemall.order.orders.OrderBatches;
 import com.winemall.order.orders.RaisedLimits;
 import com.winemall.order.orders.core.LockedOrder;
-import com.winemall.settings.Retention;
+import com.winemall.settings.RetentionPeriods;
 import com.winemall.starter.database.PersonalDataEraser;
 import java.time.Clock;
 import java.util.List;
@@ -71,7 +71,7 @@ class FormerCustomers {
     private final FormerContacts contacts;
     private final RaisedLimits limits;
     private final PersonalDataEraser eraser;
-    private final Retention retention;
+    private final RetentionPeriods retention;
     private final Clock clock;
 
     FormerCustomers(
@@ -81,7 +81,7 @@ class FormerCustomers {
             FormerContacts contacts,
             RaisedLimits limits,
             PersonalDataEraser eraser,
-            Retention retention,
+            RetentionPeriods retention,
             Clock clock) {
         this.jdbc = jdbc;
         this.batches = batches;

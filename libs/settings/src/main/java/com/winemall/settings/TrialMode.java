@@ -7,4 +7,4 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /// sends no order. Otherwise it takes no test payment. A simulator outside the local mall turns
 /// this on, see [ProviderChoice].
 @ConfigurationProperties("winemall.shop")
-public record Trial(@DefaultValue("false") boolean trial) {}
+public record TrialMode(@DefaultValue("false") boolean trial) {}

@@ -9,5 +9,5 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /// @param contracts of orders that were paid, with their mails
 /// @param notices all other mails
 @ConfigurationProperties("winemall.retention")
-public record Retention(
+public record RetentionPeriods(
         @DefaultValue("1825d") Duration contracts, @DefaultValue("180d") Duration notices) {}
