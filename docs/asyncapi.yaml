@@ -4135,7 +4135,7 @@ components:
           orderVersion:
             type: integer
             format: int64
-            description: version of the order after the reduction
+            description: version of the order after the adjustment
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -4882,7 +4882,7 @@ components:
           orderVersion:
             type: integer
             format: int64
-            description: version of the order after the reduction
+            description: version of the order after the adjustment
           left:
             type: array
             items:

@@ -86,7 +86,7 @@ public sealed interface OrderOutcome extends Message {
     /// The stock of a reduced order is settled.
     ///
     /// @param version of the saga, which does not change by this
-    /// @param orderVersion version of the order after the reduction
+    /// @param orderVersion version of the order after the adjustment
     @WireName("OrderStockReduced")
     record OrderStockReduced(
             OrderId orderId, long version, CustomerId customerId, long orderVersion)

@@ -66,7 +66,7 @@ public sealed interface StockCommand extends ProductCommand {
     /// The order was reduced: take back the removed units. Has no effect on an order that has
     /// ended.
     ///
-    /// @param orderVersion version of the order after the reduction
+    /// @param orderVersion version of the order after the adjustment
     /// @param left what the order has left of each wine
     @WireName("ReduceStock")
     record ReduceStock(
