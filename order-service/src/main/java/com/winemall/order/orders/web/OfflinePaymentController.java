@@ -26,6 +26,7 @@ import com.winemall.starter.web.StrictBody;
 import com.winemall.tokens.Role;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
@@ -42,7 +43,8 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
 
 @RestController
-class DirectPaymentController {
+@Tag(name = "DirectPayment")
+class OfflinePaymentController {
 
     private final Orders orders;
     private final OrderBatches batches;
@@ -57,7 +59,7 @@ class DirectPaymentController {
     private final CurrentSettings shop;
     private final Supplier<OrderSettings> settings;
 
-    DirectPaymentController(
+    OfflinePaymentController(
             Orders orders,
             OrderBatches batches,
             OrderWatchers watchers,

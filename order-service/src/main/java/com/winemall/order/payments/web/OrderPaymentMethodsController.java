@@ -10,6 +10,7 @@ import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemCodes;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.annotation.security.RolesAllowed;
 import java.time.Duration;
 import java.util.List;
@@ -20,13 +21,15 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
 
 @RestController
-class OrderWaysController {
+@Tag(name = "OrderWays")
+class OrderPaymentMethodsController {
 
     private final Orders orders;
     private final AvailablePaymentMethods offered;
     private final CurrentSettings settings;
 
-    OrderWaysController(Orders orders, AvailablePaymentMethods offered, CurrentSettings settings) {
+    OrderPaymentMethodsController(
+            Orders orders, AvailablePaymentMethods offered, CurrentSettings settings) {
         this.orders = orders;
         this.offered = offered;
         this.settings = settings;
