@@ -80,9 +80,10 @@ class ReleaseReportController {
             summary = "Get the statistics of a release",
             description =
                     """
-                    The counts are those of the whole release. Each item of `series` covers one
-                    second, and leaves out the counts that are 0. Once the sale has ended, `series`
-                    has only the last 90 days.
+                    The answer counts the `requests`, `admitted`, `soldOut`, `duplicates`,
+                    `ineligible`, `waiting`, `queued`, `paid`, `timedOut` and `cancelled` of the
+                    whole release. Each item of `series` covers one second, and leaves out the
+                    counts that are 0. Once the sale has ended, `series` has only the last 90 days.
                     """)
     @PermitAll
     @ProblemCodes("404 EVENT_NOT_FOUND")
