@@ -3658,7 +3658,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Get the progress of calling a sale event off
+      summary: Get the progress of cancelling a sale event
       tags:
       - CallOff
       x-problem-codes:
@@ -3703,7 +3703,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: "Call a sale event off, and refund its orders"
+      summary: "Cancel a sale event, and refund its orders"
       tags:
       - CallOff
       x-problem-codes:
@@ -3950,7 +3950,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
-      summary: "Leave the queue, the waiting room or the lottery of a sale event"
+      summary: "Leave the waitlist, the waiting room or the lottery of a sale event"
       tags:
       - Entry
       x-problem-codes:
@@ -4504,7 +4504,7 @@ paths:
   /api/events/{id}/statistics:
     get:
       description: |-
-        The counts are those of the whole release. Each item of `series` covers one second, and leaves out the counts that are 0. Once the sale has ended, `series` has only the last 90 days.
+        The answer counts the `requests`, `admitted`, `soldOut`, `duplicates`, `ineligible`, `waiting`, `queued`, `paid`, `timedOut` and `cancelled` of the whole release. Each item of `series` covers one second, and leaves out the counts that are 0. Once the sale has ended, `series` has only the last 90 days.
 
         **Roles:** none; the call needs no token.
 
@@ -4644,7 +4644,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: List the wishes for more bottles of a sale event
+      summary: List the requests for more bottles of a sale event
       tags:
       - Wish
       x-problem-codes:
@@ -4767,7 +4767,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Wish for more bottles
+      summary: Request for more bottles
       tags:
       - Wish
       x-problem-codes:
@@ -4827,7 +4827,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Grant a wish
+      summary: Grant a request
       tags:
       - Wish
       x-problem-codes:
@@ -4926,7 +4926,7 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
       security: []
-      summary: Receive the factory's signed report of a delivery
+      summary: Receive the supplier's signed report of a delivery
       tags:
       - Delivery
       x-problem-codes:
@@ -10012,7 +10012,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: List the requests to the factory
+      summary: List the requests to the supplier
       tags:
       - Replenishment
       x-roles:

@@ -153,8 +153,10 @@ class DocumentsTest {
                 .toList();
     }
 
+    /// Leaves out the guide's last section, whose calls are those of the simulators.
     private static String guideAndDescriptions() {
-        return read(PROJECT.resolve("docs/http-api.md")) + openApi().get("paths");
+        var guide = read(PROJECT.resolve("docs/http-api.md")).split("\n## Simulators", 2)[0];
+        return guide + openApi().get("paths");
     }
 
     private static Map<String, Map<String, Map<String, Object>>> openApi() {
