@@ -1,20 +1,4 @@
-import type { Order, TimelineEntry } from "./api";
-
-/**
- * Says what has become of the money of an ended order. It was never asked for, was only authorised,
- * is being returned, or has been returned. Some providers charge when they authorise.
- */
-export function moneyOf(entries: TimelineEntry[]): "none" | "released" | "returning" | "returned" {
-  const payments = entries.filter(({ step }) => step === "PAYMENT");
-  if (payments.some(({ outcome }) => outcome === "ENDED")) return "returned";
-  // The payment has three completed steps: authorised, stock committed, captured.
-  const done = payments.filter(({ outcome }) => outcome === "DONE").length;
-  return done === 0 ? "none" : done < 3 ? "released" : "returning";
-}
-
-/** Whether staff have recorded money for the order, so that no provider has a part in it. */
-export const hasRecordedMoney = (entries: TimelineEntry[]) =>
-  entries.some(({ step }) => step === "MONEY");
+import type { Order } from "./api";
 
 export const hasEnded = ({ status }: Order) =>
   ["STOCK_OUT", "TIMEOUT", "CANCELLED"].includes(status);

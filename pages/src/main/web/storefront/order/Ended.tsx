@@ -1,3 +1,4 @@
+import type { TimelineEntry } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { money } from "../../common/format";
 import { useLoaded } from "../../common/useLoaded";
@@ -5,7 +6,16 @@ import { fill, messages } from "../../messages";
 import { orderTexts } from "../../messages/later";
 import type { EndedProps } from "../laterSlots";
 import { StatusPanel } from "../StatusPanel";
-import { hasRecordedMoney, moneyOf } from "../../common/orderFacts";
+
+/**
+ * Says what has become of the money of an ended order. It was never asked for, was only authorised,
+ * is being returned, or has been returned. Some providers charge when they authorise.
+ */
+function moneyOf(codes: TimelineEntry["code"][]) {
+  if (codes.includes("PAYMENT_REFUNDED")) return "returned";
+  if (codes.includes("PAYMENT_CAPTURED")) return "returning";
+  return codes.includes("PAYMENT_AUTHORIZED") ? "released" : "none";
+}
 
 /** Shows why an order has ended, what happens to the money, and how to buy the wine after all. */
 export function Ended({ order, entries, refunds }: EndedProps) {
@@ -17,15 +27,16 @@ export function Ended({ order, entries, refunds }: EndedProps) {
     order.pickup && order.reason === "OVERDUE"
       ? text.notCollected
       : text.reasons[order.reason ?? "OPERATOR"];
+  const codes = entries.map(({ code }) => code);
   // A refund in any state other than REFUNDED has a notice of its own, and so has money that staff
   // have recorded.
-  const isPlain = !hasRecordedMoney(entries) && refunds.every(({ state }) => state === "REFUNDED");
+  const isPlain = !codes.includes("MONEY_RECEIVED") && refunds.every(({ state }) => state === "REFUNDED");
   return (
     <StatusPanel title={title} settled>
       <p>
         {detail}{" "}
         {isPlain &&
-          fill(text.money[moneyOf(entries)], {
+          fill(text.money[moneyOf(codes)], {
             amount: money(order.total - (order.keptForBox ?? 0)),
           })}{" "}
         {order.discount > 0 && text.couponBack}

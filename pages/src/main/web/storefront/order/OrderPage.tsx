@@ -72,10 +72,8 @@ function OrderDetails({ order, reload, payment }: OrderProps & { payment: Paymen
           ({ id, state, amount, settlement, message }) =>
             (state !== "REFUNDED" || message) && (
               <p key={id} class="notice">
-                {state === "REFUNDED"
-                  ? orderTexts.timeline.refunded({ amount: money(amount) })
-                  : state === "SETTLED" && order.directPayment
-                    ? orderTexts.timeline.givenBack({ amount: money(amount) })
+                {state === "SETTLED" && order.directPayment
+                    ? text.givenBack({ amount: money(amount) })
                     : text.refunds[state]({ amount: money(amount) })}{" "}
                 {settlement} {message}
               </p>

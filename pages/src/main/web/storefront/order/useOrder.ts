@@ -1,6 +1,7 @@
 import { useEffect, useState } from "preact/hooks";
 import type { Order } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
+import { language } from "../../common/language";
 import { isConnected, pushedOrders, useChanges } from "../../common/live";
 import { useLoaded } from "../../common/useLoaded";
 
@@ -57,7 +58,7 @@ export function useOrder(id: string, isOfRelease: boolean, answer?: Order) {
 /** Loads the timeline of an order, and again after each change. Without an order it is empty. */
 export function useTimeline(order: Order | undefined) {
   const { data, reload } = useLoaded(
-    order && apiPath("/api/orders/{id}/timeline", { id: order.id }),
+    order && apiPath("/api/orders/{id}/timeline", { id: order.id, language }),
   );
   // `reload` does nothing before the first load has begun.
   useEffect(() => void reload(), [order?.status, order?.updatedAt]);

@@ -359,7 +359,7 @@ class DeliveryPagesIT extends ShoppingTest {
         assertThat(page.locator(".timeline"))
                 .containsText(
                         Pattern.compile(
-                                "saves you 50,000 won.*Pay 450,000.*You paid 450,000.*refunded 10,000.*refunded 440,000"));
+                                "saves you 50,000 won.*ready for payment.*You paid 450,000.*refunded 10,000.*refunded 440,000"));
     }
 
     @Test

@@ -210,7 +210,7 @@ window.PortOne = {
         assertThat(sent).filteredOn(it -> it.startsWith(api)).containsExactly(api + "/payment");
         button("Show all steps").click();
         assertThat(page.locator(".timeline"))
-                .containsText(Pattern.compile("Pay 450,000.*You paid 450,000"));
+                .containsText(Pattern.compile("ready for payment.*You paid 450,000"));
     }
 
     @Test

@@ -171,26 +171,22 @@ class PossibleOrdersIT extends ShoppingTest {
         answer(route, Map.of("content", listed.stream().map(row).toList(), "page", paging));
     }
 
-    /// With every kind of entry, so that each meets each order.
+    /// With every kind of entry that the pages tell apart, so that each meets each order.
     private static List<Map<String, Object>> timeline(@Nullable Object reason) {
         List<Map<String, Object>> entries = new ArrayList<>();
-        for (var step :
+        for (var code :
                 List.of(
-                        "ORDER",
-                        "CHECK_STOCK",
-                        "APPLY_COUPON",
-                        "PAYMENT",
-                        "CANCELLATION",
-                        "REFUND",
-                        "ADDRESS",
-                        "SHIPMENT",
-                        "PICKUP")) {
+                        "ORDER_PLACED",
+                        "PAYMENT_AUTHORIZED",
+                        "STOCK_COMMITTED",
+                        "PAYMENT_CAPTURED",
+                        "PAYMENT_REFUNDED")) {
             for (var outcome : List.of("DONE", "WAITING", "REFUSED", "ENDED")) {
                 var entry =
                         new HashMap<String, Object>(
                                 Map.of(
-                                        "at", NOON, "step", step, "outcome", outcome, "detail",
-                                        step, "amount", 1, "bottles", 1));
+                                        "at", NOON, "code", code, "outcome", outcome, "detail",
+                                        "A step"));
                 entry.compute("reason", (_, _) -> reason);
                 entries.add(entry);
             }

@@ -3,9 +3,10 @@ package com.winemall.orchestrator.saga.web;
 import com.winemall.contracts.Bottles;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CouponProblem;
-import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.PricedLine;
+import com.winemall.contracts.ProductId;
 import com.winemall.contracts.Shortage;
+import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.AddressChanged;
 import com.winemall.contracts.order.OrderEvent.DeliveryWithdrawn;
@@ -51,33 +52,30 @@ import com.winemall.contracts.reply.StockReply.StockTaken;
 import com.winemall.orchestrator.saga.LogEntry;
 import com.winemall.orchestrator.saga.Saga;
 import com.winemall.orchestrator.saga.SagaState;
-import com.winemall.orchestrator.saga.web.TimelineEntry.Outcome;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// The log of a saga as sentences for its customer. Commands, resends and stale replies are left
-/// out, and nothing is told twice.
+/// The log of a saga as entries for its customer. Commands, resends and stale replies are left out,
+/// and nothing is told twice. An entry tells what happened; the order says what is due now.
 final class Timeline {
 
     private final Saga saga;
     private final TimelineTexts texts;
-    private final boolean isExtended;
     private final List<TimelineEntry> entries = new ArrayList<>();
 
-    /// The time of the log entry that is being turned into a sentence.
+    /// The time of the log entry that is being turned into an entry.
     private Instant now = Instant.EPOCH;
 
     /// What the customer paid and has not got back, in minor units.
     private long paid;
 
     /// Whether staff have recorded money, so that no bank authorises or refunds anything.
-    private boolean isDirect;
+    private boolean isOffline;
 
     private final Set<Long> toldMoney = new HashSet<>();
     private final Set<Long> toldReductions = new HashSet<>();
@@ -87,15 +85,13 @@ final class Timeline {
     private boolean releaseTold;
     private boolean couponReturnTold;
 
-    private Timeline(Saga saga, TimelineTexts texts, boolean isExtended) {
-        this.isExtended = isExtended;
+    private Timeline(Saga saga, TimelineTexts texts) {
         this.saga = saga;
         this.texts = texts;
     }
 
     static List<TimelineEntry> of(Saga saga, List<LogEntry> log, TimelineTexts texts) {
-        boolean isExtended = log.stream().anyMatch(it -> it.message() instanceof PaymentExtended);
-        var timeline = new Timeline(saga, texts, isExtended);
+        var timeline = new Timeline(saga, texts);
         inOrderOfTime(log).forEach(timeline::add);
         return timeline.entries;
     }
@@ -119,7 +115,7 @@ final class Timeline {
     private void add(LogEntry entry) {
         now = entry.at();
         switch (entry.kind()) {
-            case PLACED -> tell("ORDER", Outcome.DONE, "order.placed");
+            case PLACED -> tell(TimelineCode.ORDER_PLACED);
             case REPLY -> {
                 if (entry.message() instanceof SagaReply reply) {
                     add(entry, reply);
@@ -136,178 +132,160 @@ final class Timeline {
                 }
             }
             case OVERDUE ->
-                    tellCancellation(
-                            "ORDER", CancelReason.OVERDUE, texts.sentence("order.overdue"));
+                    tellCancellation(CancelReason.OVERDUE, entry(TimelineCode.ORDER_OVERDUE));
             case OUTCOME -> addOutcome(entry);
             case COMMAND, RESENT, STALE_REPLY -> {}
         }
     }
 
-    private void add(LogEntry entry, SagaReply reply) {
+    private void add(LogEntry logged, SagaReply reply) {
         switch (reply) {
-            case StockReserved reserved -> {
-                var key = reserved.fromQueue() ? "stock.served" : "stock.reserved";
-                var detail = texts.sentence(key, time(reserved.heldUntil()));
-                var next = saga.hasCoupon() ? " " + texts.sentence("coupon.next") : "";
-                int bottles = Bottles.sum(reserved.lines(), PricedLine::bottles).count();
-                tell(
-                        new TimelineEntry(
-                                now,
-                                "CHECK_STOCK",
-                                Outcome.DONE,
-                                null,
-                                detail + next,
-                                null,
-                                bottles));
-            }
-            case StockAwaited awaited -> {
-                tell(
-                        "CHECK_STOCK",
-                        Outcome.WAITING,
-                        "stock.awaited",
-                        texts.of(awaited.title()),
-                        awaited.position(),
-                        time(awaited.waitUntil()));
-            }
-            case StockRejected rejected ->
-                    tellCancellation("CHECK_STOCK", rejected.reason(), shortages(rejected));
-            case CouponRedeemed it -> {
-                tell(withAmount("APPLY_COUPON", Outcome.DONE, "coupon.redeemed", it.discount()));
-            }
-            case CouponRejected rejected -> couponRejected(entry, rejected.problem());
+            case StockReserved it ->
+                    tell(
+                            it.fromQueue()
+                                    ? TimelineCode.BACKORDER_FILLED
+                                    : TimelineCode.STOCK_RESERVED,
+                            Bottles.sum(it.lines(), PricedLine::bottles).count());
+            case StockAwaited it ->
+                    tell(
+                            TimelineCode.BACKORDERED,
+                            texts.of(it.title()),
+                            it.position(),
+                            it.waitUntil());
+            case StockRejected it -> stockRejected(it);
+            case CouponRedeemed it -> tell(TimelineCode.COUPON_REDEEMED, it.discount());
+            case CouponRejected it -> couponRejected(logged, it.problem());
             case StockTaken _ ->
                     tellCancellation(
-                            "ORDER",
                             CancelReason.SOLD_AT_COUNTER,
-                            texts.sentence("reason.SOLD_AT_COUNTER"));
-            case StockCommitted _ ->
-                    tell(
-                            "PAYMENT",
-                            Outcome.DONE,
-                            isDirect ? "direct.confirmed" : "payment.confirmed");
+                            entry(TimelineCode.SOLD_AT_POINT_OF_SALE));
+            case StockCommitted _ -> tell(TimelineCode.STOCK_COMMITTED);
             case StockLost _ ->
-                    tellCancellation(
-                            "PAYMENT",
-                            CancelReason.STOCK_LOST,
-                            texts.sentence("payment.stockLost"));
+                    tellCancellation(CancelReason.STOCK_LOST, entry(TimelineCode.STOCK_LOST));
             // The compensations of two steps may both give stock back, but the timeline shows only
             // one entry.
             case StockReleased _, StockReturned _ -> {
                 if (!releaseTold) {
                     releaseTold = true;
-                    tell("CHECK_STOCK", Outcome.ENDED, "stock.released");
+                    tell(TimelineCode.STOCK_RELEASED);
                 }
             }
             // A coupon that has lapsed is returned again when its order ends.
             case CouponReturned _ -> {
                 if (!couponReturnTold) {
                     couponReturnTold = true;
-                    tell("APPLY_COUPON", Outcome.ENDED, "coupon.returned");
+                    tell(TimelineCode.COUPON_RETURNED);
                 }
             }
             case CouponChecked _, StockReduced _ -> {}
         }
     }
 
-    private void couponRejected(LogEntry entry, CouponProblem problem) {
-        var detail = texts.sentence("coupon." + problem);
-        if (entry.reason() != CancelReason.COUPON_REJECTED) {
-            var fullPrice = texts.sentence("coupon.fullPrice");
-            tellText("APPLY_COUPON", Outcome.REFUSED, detail + " " + fullPrice);
+    private void stockRejected(StockRejected rejected) {
+        record Missing(ProductId productId, int requested, int available) {}
+        var missing =
+                rejected.shortages().stream()
+                        .map(it -> new Missing(it.productId(), it.requested(), it.available()))
+                        .toList();
+        tellCancellation(
+                rejected.reason(),
+                worded(TimelineCode.STOCK_REJECTED, shortages(rejected), missing));
+    }
+
+    private void couponRejected(LogEntry logged, CouponProblem problem) {
+        var entry =
+                worded(TimelineCode.COUPON_REJECTED, texts.sentence("coupon." + problem), problem);
+        if (logged.reason() != CancelReason.COUPON_REJECTED) {
+            tell(entry.followedBy(texts.sentence("coupon.fullPrice")));
             return;
         }
-        boolean hasStock = entry.state() != SagaState.ORDER_CANCELED;
+        boolean hasStock = logged.state() != SagaState.ORDER_CANCELED;
         tellCancellation(
-                "APPLY_COUPON",
                 CancelReason.COUPON_REJECTED,
-                hasStock ? detail + " " + texts.sentence("next.release") : detail);
+                hasStock ? entry.followedBy(texts.sentence("next.release")) : entry);
     }
 
     private void add(OrderEvent event) {
         switch (event) {
-            case PaymentExtended it ->
-                    tell("PAYMENT", Outcome.WAITING, "payment.extended", time(it.paymentDueAt()));
+            case PaymentExtended it -> tell(TimelineCode.PAYMENT_EXTENDED, it.paymentDueAt());
             case PaymentPageOpened _, PaymentRequestRevised _, OrderUpdated _ -> {}
             case PaymentAuthorized _ ->
                     tell(
-                            "PAYMENT",
-                            Outcome.DONE,
-                            isDirect ? "direct.authorized" : "payment.authorized");
+                            isOffline
+                                    ? TimelineCode.OFFLINE_PAYMENT_ACCEPTED
+                                    : TimelineCode.PAYMENT_AUTHORIZED);
             case OrderPaid it -> {
                 paid = it.total();
                 tell(
-                        withAmount(
-                                "PAYMENT",
-                                Outcome.DONE,
-                                isDirect ? "direct.paid" : "payment.paid",
-                                it.total()));
+                        isOffline
+                                ? TimelineCode.OFFLINE_PAYMENT_COMPLETED
+                                : TimelineCode.PAYMENT_CAPTURED,
+                        it.total());
                 if (it.purchase().replaces() != null) {
-                    tell("REPLACEMENT", Outcome.DONE, "order.replacement");
+                    tell(TimelineCode.ORDER_IS_REPLACEMENT);
                 }
             }
             case PaymentTimedOut it ->
                     tellCancellation(
-                            "PAYMENT",
                             CancelReason.PAYMENT_TIMEOUT,
-                            texts.sentence("payment.timeout", time(it.dueAt())));
+                            entry(TimelineCode.PAYMENT_TIMED_OUT, it.dueAt()));
             case OrderCancelRequested request -> cancelRequested(request.reason());
             // order-service repeats this event until the stock is reduced, so each version is shown
             // only once.
             case OrderReduced it -> {
                 if (toldReductions.add(it.version()) && !it.removed().isEmpty()) {
-                    tellText("CANCELLATION", Outcome.DONE, removed(it));
+                    partiallyCancelled(it);
                 }
             }
-            case OrderShipped it -> {
-                var key = it.corrected() ? "shipment.corrected" : "shipment.sent";
-                var numbers =
-                        it.parcels().stream()
-                                .map(Parcel::trackingNumber)
-                                .collect(Collectors.joining(", "));
-                tell("SHIPMENT", Outcome.DONE, key, it.carrier(), numbers);
-            }
+            case OrderShipped it ->
+                    tell(
+                            it.corrected() ? TimelineCode.SHIPMENT_CORRECTED : TimelineCode.SHIPPED,
+                            it.carrier(),
+                            it.parcels().stream().map(Parcel::trackingNumber).toList());
             case AddressChanged it ->
                     tell(
-                            "ADDRESS",
-                            Outcome.DONE,
-                            it.byStaff() ? "address.byStaff" : "address.changed");
-            case ShipmentWithdrawn _ -> tell("SHIPMENT", Outcome.ENDED, "shipment.withdrawn");
+                            it.byStaff()
+                                    ? TimelineCode.ADDRESS_CHANGED_BY_STAFF
+                                    : TimelineCode.ADDRESS_CHANGED);
+            case ShipmentWithdrawn _ -> tell(TimelineCode.SHIPMENT_WITHDRAWN);
             case OrderReady it -> {
                 wasReady = true;
-                var store = texts.of(it.storeName());
                 tell(
-                        "PICKUP",
-                        Outcome.WAITING,
-                        it.extended() ? "pickup.extended" : "pickup.ready",
-                        store,
-                        time(it.collectBy()));
+                        it.extended() ? TimelineCode.PICKUP_EXTENDED : TimelineCode.PICKUP_READY,
+                        texts.of(it.storeName()),
+                        it.collectBy());
             }
-            case StoreMoved it ->
-                    tell("STORE", Outcome.DONE, "pickup.moved", texts.of(it.storeAddress()));
+            case StoreMoved it -> tell(TimelineCode.STORE_MOVED, texts.of(it.storeAddress()));
             case ReadinessWithdrawn _ -> {
                 wasReady = false;
-                tell("PICKUP", Outcome.ENDED, "pickup.withdrawn");
+                tell(TimelineCode.PICKUP_WITHDRAWN);
             }
-            case DeliveryWithdrawn _ -> deliveryWithdrawn();
-            case OrderAddedToBox it -> tell("BOX", Outcome.DONE, "box.added", it.boxId().number());
+            // The entry about the delivery is taken out, because clients read the last entry of the
+            // step as the state of the shipment.
+            case DeliveryWithdrawn _ -> {
+                entries.removeIf(it -> it.code() == TimelineCode.DELIVERED);
+                tell(TimelineCode.DELIVERY_WITHDRAWN);
+            }
+            case OrderAddedToBox it -> tell(TimelineCode.ADDED_TO_BOX, it.boxId().number());
+            // Each withdrawal gets an entry, even if it equals the one before it.
             case WithdrawalRequested it ->
-                    tellWithdrawal(Outcome.WAITING, "withdrawal.requested", it.line(), null);
-            case WithdrawalEnded it when it.refused() ->
-                    tellWithdrawal(Outcome.REFUSED, "withdrawal.refused", it.line(), it.message());
-            case WithdrawalEnded it ->
-                    tellWithdrawal(Outcome.ENDED, "withdrawal.kept", it.line(), null);
-            case OrderCollected _ -> tell("PICKUP", Outcome.DONE, "pickup.collected");
-            case OrderDelivered _ -> tell("SHIPMENT", Outcome.DONE, "shipment.delivered");
+                    entries.add(
+                            entry(
+                                    TimelineCode.WITHDRAWAL_REQUESTED,
+                                    it.line().quantity(),
+                                    texts.of(it.line().title())));
+            case WithdrawalEnded it -> entries.add(withdrawalEnded(it));
+            case OrderCollected _ -> tell(TimelineCode.COLLECTED);
+            case OrderDelivered _ -> tell(TimelineCode.DELIVERED);
             case OrderRefunded it -> {
                 paid -= it.amount();
-                // Refunds are told apart by version, because two refunds of the same amount have
-                // the same text.
+                // Refunds are told apart by version, because two of them can have the same amount.
                 if (toldRefunds.add(it.version())) {
                     entries.add(
-                            withAmount(
-                                    "PAYMENT",
-                                    Outcome.ENDED,
-                                    isDirect ? "direct.GIVEN_BACK" : "payment.refunded",
+                            entry(
+                                    isOffline
+                                            ? TimelineCode.OFFLINE_PAYMENT_REFUNDED
+                                            : TimelineCode.PAYMENT_REFUNDED,
                                     it.amount()));
                 }
             }
@@ -315,21 +293,19 @@ final class Timeline {
                 if (it.wasConfirmed()) {
                     paid += it.amount();
                 }
-                tell("REFUND", Outcome.WAITING, "refund.failed", texts.money(it.amount()));
+                tell(TimelineCode.REFUND_FAILED, it.amount());
             }
             case OrderEvent.PaymentMethodChosen it ->
                     tell(
                             it.way() == PaymentMethod.TRANSFER
-                                    ? "PAY_BY_TRANSFER"
-                                    : "PAY_AT_PICKUP",
-                            Outcome.WAITING,
-                            "direct." + it.way(),
-                            texts.money(it.amount()),
-                            time(it.paymentDueAt()));
+                                    ? TimelineCode.PAY_BY_TRANSFER_CHOSEN
+                                    : TimelineCode.PAY_AT_PICKUP_CHOSEN,
+                            it.amount(),
+                            it.paymentDueAt());
             case OrderEvent.MoneyRecorded it -> moneyRecorded(it);
             case PaymentChargedBack it -> {
                 paid = it.inFull() ? 0 : paid - it.amount();
-                tell(withAmount("REFUND", Outcome.ENDED, "payment.chargedBack", it.amount()));
+                tell(TimelineCode.PAYMENT_CHARGED_BACK, it.amount());
             }
             case OrderPlaced _, PaymentDisputed _ -> {}
         }
@@ -337,60 +313,61 @@ final class Timeline {
 
     /// Entries are told apart by version, because the same amount can arrive twice.
     private void moneyRecorded(OrderEvent.MoneyRecorded money) {
-        isDirect = true;
+        isOffline = true;
         if (!toldMoney.add(money.version())) {
             return;
         }
-        var detail = texts.sentence("direct." + money.kind(), texts.money(money.amount()));
-        if (money.movedTo() != null) {
-            detail += " " + texts.sentence("direct.moved", money.movedTo().number());
+        var code =
+                switch (money.kind()) {
+                    case RECEIVED -> TimelineCode.MONEY_RECEIVED;
+                    case GIVEN_BACK -> TimelineCode.MONEY_GIVEN_BACK;
+                    case WITHDRAWN -> TimelineCode.MONEY_CORRECTED;
+                };
+        var movedTo = money.movedTo() == null ? null : money.movedTo().number();
+        var entry = entry(code, money.amount(), money.missing(), money.surplus(), movedTo);
+        if (movedTo != null) {
+            entry = entry.followedBy(texts.sentence("money.moved", movedTo));
         } else if (money.missing() > 0) {
             // No refund follows a cancellation while the order lacks its money.
             paid = 0;
-            detail += " " + texts.sentence("direct.missing", texts.money(money.missing()));
+            entry = entry.followedBy(texts.sentence("money.missing", texts.money(money.missing())));
         } else if (money.surplus() > 0) {
-            detail += " " + texts.sentence("direct.surplus", texts.money(money.surplus()));
+            entry = entry.followedBy(texts.sentence("money.surplus", texts.money(money.surplus())));
         }
-        var step =
-                money.kind() == OrderEvent.MoneyRecorded.Kind.WITHDRAWN
-                        ? "MONEY_CORRECTION"
-                        : "MONEY";
-        var outcome =
-                money.kind() == OrderEvent.MoneyRecorded.Kind.GIVEN_BACK
-                        ? Outcome.ENDED
-                        : Outcome.DONE;
-        entries.add(new TimelineEntry(now, step, outcome, null, detail, money.amount(), null));
+        entries.add(entry);
     }
 
-    /// The entry about the delivery is taken out, because clients read the last entry of the step
-    /// as the state of the shipment.
-    private void deliveryWithdrawn() {
-        var delivered = texts.sentence("shipment.delivered");
-        entries.removeIf(it -> it.detail().equals(delivered));
-        tell("DELIVERY", Outcome.ENDED, "shipment.notDelivered");
+    private TimelineEntry withdrawalEnded(WithdrawalEnded ended) {
+        int quantity = ended.line().quantity();
+        var title = texts.of(ended.line().title());
+        if (!ended.refused()) {
+            return entry(TimelineCode.WITHDRAWAL_CANCELLED, quantity, title);
+        }
+        var message = ended.message();
+        var entry = entry(TimelineCode.WITHDRAWAL_REFUSED, quantity, title, message);
+        return message == null ? entry : entry.followedBy(message);
     }
 
-    /// Each withdrawal gets an entry, even if the one before it has the same text.
-    private void tellWithdrawal(
-            Outcome outcome, String key, PricedLine line, @Nullable String message) {
-        var detail =
-                texts.sentence(key, line.quantity(), texts.of(line.title()))
-                        + (message == null ? "" : " " + message);
-        entries.add(new TimelineEntry(now, "WITHDRAWAL", outcome, null, detail, null, null));
-    }
-
-    private String removed(OrderReduced reduced) {
-        var wines =
+    private void partiallyCancelled(OrderReduced reduced) {
+        record Line(String title, int quantity) {}
+        var lines =
                 reduced.removed().stream()
-                        .map(line ->
-                                texts.sentence(
-                                        "order.removed", line.quantity(), texts.of(line.title())))
-                        .collect(Collectors.joining(" "));
-        var repriced =
-                reduced.repriced() == null
-                        ? ""
-                        : " " + texts.sentence("order.repriced", texts.money(reduced.repriced()));
-        return wines + repriced + " " + texts.sentence("order.rest", texts.money(reduced.total()));
+                        .map(it -> new Line(texts.of(it.title()), it.quantity()))
+                        .toList();
+        List<String> sentences = new ArrayList<>();
+        lines.forEach(
+                it -> sentences.add(texts.sentence("order.removed", it.quantity(), it.title())));
+        if (reduced.repriced() != null) {
+            sentences.add(texts.sentence("order.repriced", texts.money(reduced.repriced())));
+        }
+        sentences.add(texts.sentence("order.rest", texts.money(reduced.total())));
+        tell(
+                worded(
+                        TimelineCode.ORDER_PARTIALLY_CANCELLED,
+                        String.join(" ", sentences),
+                        lines,
+                        reduced.total(),
+                        reduced.repriced()));
     }
 
     private void cancelRequested(CancelReason reason) {
@@ -410,31 +387,22 @@ final class Timeline {
                             "reason.OPERATOR";
                 };
         var next = isRefundDue() ? "next.refund" : "next.release";
-        tellCancellation("ORDER", reason, texts.sentence(key) + " " + texts.sentence(next));
+        tellCancellation(
+                reason,
+                worded(TimelineCode.CANCELLATION_REQUESTED, texts.sentence(key))
+                        .followedBy(texts.sentence(next)));
     }
 
-    private void addOutcome(LogEntry entry) {
-        if (entry.state() == SagaState.ORDER_COMPLETED) {
-            var dueAt = Objects.requireNonNull(saga.paymentDueAt(), "completed without a deadline");
-            long total = saga.total();
-            if (total > 0) {
-                // The saga stores only the latest deadline. After an extension that is not the
-                // deadline which applied at this entry, so the sentence names none.
-                var detail =
-                        isExtended
-                                ? texts.sentence("payment.dueBefore", texts.money(total))
-                                : texts.sentence("payment.due", texts.money(total), time(dueAt));
-                tell(new TimelineEntry(now, "PAYMENT", Outcome.WAITING, null, detail, total, null));
+    private void addOutcome(LogEntry logged) {
+        var reason = logged.reason();
+        if (logged.state() == SagaState.ORDER_COMPLETED && saga.total() > 0) {
+            tell(TimelineCode.PAYMENT_REQUESTED, saga.total());
+        } else if (logged.state() == SagaState.ORDER_CANCELED && reason != null) {
+            var entry = entry(TimelineCode.ORDER_CANCELLED).because(reason);
+            if (isRefundDue()) {
+                entry = entry.followedBy(texts.sentence("order.refund"));
             }
-        } else if (entry.state() == SagaState.ORDER_CANCELED && entry.reason() != null) {
-            var detail =
-                    texts.sentence("order.canceled")
-                            + (isRefundDue() ? " " + texts.sentence("order.refund") : "")
-                            + " "
-                            + texts.sentence("advice." + entry.reason());
-            entries.add(
-                    new TimelineEntry(
-                            now, "ORDER", Outcome.ENDED, entry.reason(), detail, null, null));
+            entries.add(entry.followedBy(texts.sentence("advice." + reason)));
         }
     }
 
@@ -466,36 +434,32 @@ final class Timeline {
                 shortage.available());
     }
 
-    private String time(Instant at) {
-        return texts.time(at, now);
-    }
-
     /// Shows only the first reason for a cancellation, because that is the one that ended the
     /// order.
-    private void tellCancellation(String step, CancelReason reason, String detail) {
+    private void tellCancellation(CancelReason reason, TimelineEntry entry) {
         if (!cancellationTold) {
             cancellationTold = true;
-            entries.add(new TimelineEntry(now, step, Outcome.REFUSED, reason, detail, null, null));
+            entries.add(entry.because(reason));
         }
     }
 
-    /// @param key of a sentence in [TimelineTexts]
-    private void tell(String step, Outcome outcome, String key, Object... values) {
-        tellText(step, outcome, texts.sentence(key, values));
-    }
-
-    private void tellText(String step, Outcome outcome, String detail) {
-        tell(new TimelineEntry(now, step, outcome, null, detail, null, null));
-    }
-
-    private TimelineEntry withAmount(String step, Outcome outcome, String key, long amount) {
-        var detail = texts.sentence(key, texts.money(amount));
-        return new TimelineEntry(now, step, outcome, null, detail, amount, null);
+    private void tell(TimelineCode code, @Nullable Object... values) {
+        tell(entry(code, values));
     }
 
     private void tell(TimelineEntry entry) {
-        if (entries.isEmpty() || !entry.detail().equals(entries.getLast().detail())) {
+        if (entries.isEmpty() || !entry.repeats(entries.getLast())) {
             entries.add(entry);
         }
+    }
+
+    /// Returns an entry with the sentence of its code.
+    private TimelineEntry entry(TimelineCode code, @Nullable Object... values) {
+        return worded(code, texts.sentence(code, code.data(values), now), values);
+    }
+
+    /// Returns an entry whose sentence depends on more than its code.
+    private TimelineEntry worded(TimelineCode code, String detail, @Nullable Object... values) {
+        return TimelineEntry.of(now, code, code.data(values), null, detail);
     }
 }

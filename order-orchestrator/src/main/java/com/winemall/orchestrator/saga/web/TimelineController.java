@@ -15,11 +15,13 @@ import jakarta.annotation.security.RolesAllowed;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.security.core.annotation.AuthenticationPrincipal;
 import org.springframework.security.oauth2.jwt.Jwt;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /// The history of an order, for its customer.
@@ -40,9 +42,13 @@ class TimelineController {
             summary = "Get the timeline of an order",
             description =
                     """
-                    A customer can read only the timelines of their own orders. Each entry has the
-                    amount and the bottles as they were at its time. `detail` is in the member's
-                    language or, if that is not known, in the language of `Accept-Language`.
+                    A customer can read only the timelines of their own orders. The `code` of an
+                    entry says what happened, and its `data` has the values of that time, such as
+                    `{"amount": 55000}` for `PAYMENT_CAPTURED`. Amounts are in minor units. The order
+                    says what is due now.
+
+                    `detail` is the entry as a sentence. It is in `language` if the shop offers that,
+                    and otherwise in the member's language or in that of `Accept-Language`.
                     """)
     @RolesAllowed(AccessRules.ANY_TOKEN)
     @ProblemCodes("404 ORDER_NOT_FOUND")
@@ -51,10 +57,16 @@ class TimelineController {
             Caller caller,
             @AuthenticationPrincipal Jwt token,
             HttpServletRequest request,
-            @PathVariable UUID id) {
+            @PathVariable UUID id,
+            @RequestParam(required = false) @Nullable String language) {
         var orderId = new OrderId(id);
         var shop = settings.get();
-        var texts = new TimelineTexts(language(token, request, shop), shop.zone(), shop.currency());
+        var texts =
+                new TimelineTexts(
+                        Languages.preferred(language, shop.offeredLanguages())
+                                .orElseGet(() -> languageOfReader(token, request, shop)),
+                        shop.zone(),
+                        shop.currency());
         return sagas.find(orderId)
                 .filter(entry ->
                         caller.isStaff() || entry.saga().order().customerId().equals(caller.id()))
@@ -71,7 +83,8 @@ class TimelineController {
     }
 
     /// The member's own language, else the language of the browser, else that of the shop.
-    private static Language language(Jwt token, HttpServletRequest request, ShopSettings shop) {
+    private static Language languageOfReader(
+            Jwt token, HttpServletRequest request, ShopSettings shop) {
         var ofMember = token.getClaimAsString("locale");
         var wanted = ofMember == null ? request.getHeader(HttpHeaders.ACCEPT_LANGUAGE) : ofMember;
         return Languages.preferred(wanted, shop.offeredLanguages()).orElseGet(shop::language);

@@ -2,22 +2,56 @@ package com.winemall.orchestrator.saga.web;
 
 import com.winemall.contracts.CancelReason;
 import java.time.Instant;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// Something that happened to an order.
 ///
+/// @param data the values at that time, under the names that its code lists
 /// @param step the part of the order it is about
-/// @param detail what happened, why, and what comes next, in the customer's language
-/// @param amount that `detail` names, in minor units. Unlike the order's, it never changes.
-/// @param bottles that were reserved
+/// @param detail what happened and why, in the customer's language
+/// @param amount that of `data`, in minor units. Unlike the order's, it never changes.
+/// @param bottles those of `data`, which were reserved
 record TimelineEntry(
         Instant at,
+        TimelineCode code,
+        Map<String, Object> data,
         String step,
         Outcome outcome,
         @Nullable CancelReason reason,
         String detail,
         @Nullable Long amount,
         @Nullable Integer bottles) {
+
+    static TimelineEntry of(
+            Instant at,
+            TimelineCode code,
+            Map<String, Object> data,
+            @Nullable CancelReason reason,
+            String detail) {
+        return new TimelineEntry(
+                at,
+                code,
+                data,
+                code.step,
+                code.outcome,
+                reason,
+                detail,
+                (Long) data.get("amount"),
+                (Integer) data.get("bottles"));
+    }
+
+    TimelineEntry because(CancelReason reason) {
+        return of(at, code, data, reason, detail);
+    }
+
+    TimelineEntry followedBy(String sentence) {
+        return of(at, code, data, reason, detail + " " + sentence);
+    }
+
+    boolean repeats(TimelineEntry other) {
+        return code == other.code && data.equals(other.data);
+    }
 
     enum Outcome {
         DONE,

@@ -6,11 +6,33 @@ import com.winemall.settings.Messages;
 import com.winemall.settings.ShopCurrency;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /// The sentences of the timeline in one language, from `messages/timeline.properties`.
 record TimelineTexts(Language language, ZoneId zone, ShopCurrency currency) {
 
     private static final Messages TEXTS = Messages.named("timeline");
+
+    /// Returns the sentence of a code. In its data, each `Long` is an amount of money.
+    ///
+    /// @param at the time of the entry
+    String sentence(TimelineCode code, Map<String, Object> data, Instant at) {
+        var values =
+                data.values().stream()
+                        .map(value ->
+                                switch (value) {
+                                    case Long amount -> money(amount);
+                                    case Instant time -> time(time, at);
+                                    case List<?> items ->
+                                            items.stream()
+                                                    .map(String::valueOf)
+                                                    .collect(Collectors.joining(", "));
+                                    default -> value;
+                                });
+        return sentence(code.name(), values.toArray());
+    }
 
     String sentence(String key, Object... values) {
         return TEXTS.get(language, key, values);
@@ -20,8 +42,11 @@ record TimelineTexts(Language language, ZoneId zone, ShopCurrency currency) {
         return text.in(language);
     }
 
+    /// Writes won as the pages do, which show these sentences among their own.
     String money(long amount) {
-        return currency.format(amount, language.locale());
+        return currency.currency().getCurrencyCode().equals("KRW")
+                ? sentence("won", amount)
+                : currency.format(amount, language.locale());
     }
 
     /// The time of day, with its date if that is not the date of `now`.

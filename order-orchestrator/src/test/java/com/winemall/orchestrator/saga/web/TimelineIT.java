@@ -1,7 +1,6 @@
 package com.winemall.orchestrator.saga.web;
 
 import static com.winemall.orchestrator.OtherServices.BUDGET_AND_MARGIN;
-import static com.winemall.orchestrator.OtherServices.PAYMENT_WINDOW;
 import static com.winemall.orchestrator.OtherServices.RESERVATION_WINDOW;
 import static com.winemall.orchestrator.OtherServices.WINE;
 import static com.winemall.orchestrator.OtherServices.awaited;
@@ -69,6 +68,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Currency;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -93,14 +93,13 @@ class TimelineIT {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
-    private static final Line PLACED =
-            told("ORDER", "DONE", "Order received. Next, we will check the stock.");
+    private static final Line PLACED = told("ORDER", "DONE", "We received your order.");
+    private static final Line PAYMENT_REQUESTED =
+            told("PAYMENT", "WAITING", "Your order is ready for payment.");
     private static final Line AUTHORIZED =
-            told("PAYMENT", "DONE", "Your payment is authorised. Next, we will confirm the stock.");
-    private static final Line COMMITTED =
-            told("PAYMENT", "DONE", "The wine is yours. Next, we will take your payment.");
-    private static final Line PAID =
-            told("PAYMENT", "DONE", "You paid ₩55,000. Next, we will pack your wine.");
+            told("PAYMENT", "DONE", "Your bank approved the payment.");
+    private static final Line COMMITTED = told("PAYMENT", "DONE", "The wine is yours.");
+    private static final Line PAID = told("PAYMENT", "DONE", "You paid 55,000 won.");
     private static final Line STOCK_RELEASED =
             told("CHECK_STOCK", "ENDED", "The wine is no longer reserved for you.");
     private static final Line COUPON_RETURNED =
@@ -156,24 +155,30 @@ class TimelineIT {
 
         assertThat(timeline(order, 7))
                 .endsWith(
-                        told(
-                                "PAY_BY_TRANSFER",
-                                "WAITING",
-                                "You chose to pay by transfer. Next, send ₩55,000 so that it arrives by "
-                                        + time(due)
-                                        + "."),
-                        told("MONEY", "DONE", "We received ₩30,000. ₩25,000 is still to pay."),
+                        told("PAY_BY_TRANSFER", "WAITING", "You chose to pay by bank transfer."),
                         told(
                                 "MONEY",
                                 "DONE",
-                                "We received ₩30,000. We will give ₩5,000 back to you."));
+                                "We received 30,000 won. 25,000 won is still to pay."),
+                        told(
+                                "MONEY",
+                                "DONE",
+                                "We received 30,000 won. We will give 5,000 won back to you."));
+        get(id, TestTokens.customer(customer))
+                .expectBody()
+                .jsonPath("$[?(@.code == 'PAY_BY_TRANSFER_CHOSEN')].data")
+                .isEqualTo(List.of(Map.of("due", 55_000, "dueAt", due.toString())))
+                .jsonPath("$[?(@.code == 'MONEY_RECEIVED')].data")
+                .isEqualTo(
+                        List.of(
+                                Map.of("amount", 30_000, "missing", 25_000, "surplus", 0),
+                                Map.of("amount", 30_000, "missing", 0, "surplus", 5_000)));
     }
 
     @Test
     void a_delivered_order() {
         var order = mall.bringTo(SagaState.CHECK_STOCK, mall.anOrderWithCoupon());
-        var reserved = mall.reserved(order);
-        mall.reply(reserved);
+        mall.reply(mall.reserved(order));
         mall.awaitCommand(order, RedeemCoupon.class);
         mall.reply(redeemed(order, 5_000));
         mall.awaitOutcome(order, OrderCompleted.class);
@@ -188,19 +193,9 @@ class TimelineIT {
         assertThat(timeline(order, 9))
                 .containsExactly(
                         PLACED,
-                        told(
-                                "CHECK_STOCK",
-                                "DONE",
-                                "The wine is reserved for you until "
-                                        + time(reserved.heldUntil())
-                                        + ". Next, we will apply your coupon."),
-                        told("APPLY_COUPON", "DONE", "Your coupon saves you ₩5,000."),
-                        told(
-                                "PAYMENT",
-                                "WAITING",
-                                "The wine is reserved. Next, pay ₩55,000 by "
-                                        + time(clock.instant().plus(PAYMENT_WINDOW))
-                                        + ", or the order will be cancelled."),
+                        told("CHECK_STOCK", "DONE", "2 bottles are set aside for you."),
+                        told("APPLY_COUPON", "DONE", "Your coupon saves you 5,000 won."),
+                        PAYMENT_REQUESTED,
                         AUTHORIZED,
                         COMMITTED,
                         PAID,
@@ -411,7 +406,7 @@ class TimelineIT {
                         told(
                                 "PAYMENT",
                                 "ENDED",
-                                "₩55,000 refunded. It may take a few days to appear on your statement."));
+                                "We refunded 55,000 won. It may take a few days to appear on your statement."));
     }
 
     @Test
@@ -545,15 +540,8 @@ class TimelineIT {
                         told(
                                 "CHECK_STOCK",
                                 "DONE",
-                                "It is your turn. The wine is reserved for you until "
-                                        + time(heldUntil)
-                                        + "."),
-                        told(
-                                "PAYMENT",
-                                "WAITING",
-                                "The wine is reserved. Next, pay ₩60,000 by "
-                                        + time(clock.instant().plus(RESERVATION_WINDOW))
-                                        + ", or the order will be cancelled."));
+                                "It is your turn. 2 bottles are set aside for you."),
+                        PAYMENT_REQUESTED);
     }
 
     @Test
@@ -663,12 +651,12 @@ class TimelineIT {
 
     @ParameterizedTest
     @CsvSource({
-        "en, ko, 'Order received. Next, we will check the stock.'",
-        "ko, en, 주문을 접수했습니다. 곧 재고를 확인합니다.",
-        ", en, 'Order received. Next, we will check the stock.'",
-        ", 'ko-KR,ko;q=0.9,en;q=0.8', 주문을 접수했습니다. 곧 재고를 확인합니다.",
-        ", la, 주문을 접수했습니다. 곧 재고를 확인합니다.",
-        ", , 주문을 접수했습니다. 곧 재고를 확인합니다."
+        "en, ko, 'We received your order.'",
+        "ko, en, 주문이 접수되었습니다.",
+        ", en, 'We received your order.'",
+        ", 'ko-KR,ko;q=0.9,en;q=0.8', 주문이 접수되었습니다.",
+        ", la, 주문이 접수되었습니다.",
+        ", , 주문이 접수되었습니다."
     })
     void the_language_is_the_members_or_the_browsers_or_the_shops(
             @Nullable String ofMember, @Nullable String ofBrowser, String sentence) {
@@ -686,6 +674,21 @@ class TimelineIT {
         }
 
         assertThat(lines(request.exchange()).getFirst().detail()).isEqualTo(sentence);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ko, 주문이 접수되었습니다.", "la, We received your order."})
+    void a_page_can_ask_for_any_language_that_the_shop_offers(String language, String sentence) {
+        var order = mall.bringTo(SagaState.CHECK_STOCK, mall.anOrder());
+        var token = TestTokens.customerWithLocale(order.customerId(), "en");
+
+        var answer =
+                http.get()
+                        .uri("/api/orders/" + order.orderId() + "/timeline?language=" + language)
+                        .header("Authorization", "Bearer " + token)
+                        .exchange();
+
+        assertThat(lines(answer).getFirst().detail()).isEqualTo(sentence);
     }
 
     @Test
@@ -729,6 +732,18 @@ class TimelineIT {
 
         get(order.orderId(), TestTokens.customer(order.customerId()))
                 .expectBody()
+                .jsonPath("$[*].code")
+                .isEqualTo(
+                        List.of(
+                                "ORDER_PLACED",
+                                "STOCK_RESERVED",
+                                "PAYMENT_REQUESTED",
+                                "PAYMENT_AUTHORIZED",
+                                "STOCK_COMMITTED",
+                                "PAYMENT_CAPTURED",
+                                "PAYMENT_REFUNDED",
+                                "PAYMENT_REFUNDED",
+                                "SHIPPED"))
                 .jsonPath("$[*].bottles")
                 .isEqualTo(List.of(2))
                 .jsonPath("$[*].amount")

@@ -36,10 +36,29 @@ class TimelineTextsTest {
 
     @Test
     void amounts_are_in_the_currency_of_the_shop() {
-        assertThat(english.sentence("payment.paid", english.money(55_000)))
-                .isEqualTo("You paid ₩55,000. Next, we will pack your wine.");
-        assertThat(korean.sentence("payment.paid", korean.money(55_000)))
-                .isEqualTo("55,000원이 결제되었습니다. 곧 와인을 포장합니다.");
+        var code = TimelineCode.PAYMENT_CAPTURED;
+        var data = code.data(55_000L);
+        var inEuros =
+                new TimelineTexts(
+                        Language.ENGLISH, SEOUL, new ShopCurrency(Currency.getInstance("EUR")));
+
+        assertThat(english.sentence(code, data, Instant.EPOCH)).isEqualTo("You paid 55,000 won.");
+        assertThat(korean.sentence(code, data, Instant.EPOCH)).isEqualTo("55,000원을 결제했습니다.");
+        assertThat(inEuros.sentence(code, data, Instant.EPOCH)).isEqualTo("You paid €550.00.");
+    }
+
+    /// [Timeline] puts the sentences of the excluded codes together from several texts.
+    @ParameterizedTest
+    @EnumSource(
+            mode = EnumSource.Mode.EXCLUDE,
+            names = {
+                "CANCELLATION_REQUESTED",
+                "ORDER_PARTIALLY_CANCELLED",
+                "STOCK_REJECTED",
+                "COUPON_REJECTED"
+            })
+    void every_code_has_a_sentence(TimelineCode code) {
+        assertThat(english.sentence(code.name(), 1, 1, 1)).isNotBlank().doesNotContain("{");
     }
 
     @ParameterizedTest
