@@ -7105,7 +7105,9 @@ paths:
   /api/orders/{id}/timeline:
     get:
       description: |-
-        A customer can read only the timelines of their own orders. Each entry has the amount and the bottles as they were at its time. `detail` is in the member's language or, if that is not known, in the language of `Accept-Language`.
+        A customer can read only the timelines of their own orders. The `code` of an entry says what happened, and its `data` has the values of that time, such as `{"amount": 55000}` for `PAYMENT_CAPTURED`. Amounts are in minor units. The order says what is due now.
+
+        `detail` is the entry as a sentence. It is in `language` if the shop offers that, and otherwise in the member's language or in that of `Accept-Language`.
 
         **Roles:** `CUSTOMER`, `CELLAR`, `SUPPORT`, `ACCOUNTING`, `ADMIN`.
 
@@ -7118,6 +7120,11 @@ paths:
         schema:
           type: string
           format: uuid
+      - in: query
+        name: language
+        required: false
+        schema:
+          type: string
       responses:
         "200":
           content:
@@ -15670,6 +15677,7 @@ components:
           format: int64
           maximum: 1000000000
           minimum: 0
+          x-money: true
         countries:
           type: array
           items:
@@ -15681,6 +15689,7 @@ components:
           format: int64
           maximum: 1000000000
           minimum: 0
+          x-money: true
         offered:
           type: boolean
         zones:
@@ -17329,6 +17338,8 @@ components:
         pause:
           type: string
           format: duration
+          x-maximum: PT168H
+          x-minimum: PT1M
         reservedUnitsMax:
           type: integer
           format: int32
@@ -20168,6 +20179,8 @@ components:
         collectWithin:
           type: string
           format: duration
+          x-maximum: PT2160H
+          x-minimum: PT24H
         offered:
           type: boolean
         stores:
@@ -23035,6 +23048,61 @@ components:
         bottles:
           type: integer
           format: int32
+        code:
+          type: string
+          enum:
+          - ORDER_PLACED
+          - ORDER_OVERDUE
+          - CANCELLATION_REQUESTED
+          - SOLD_AT_POINT_OF_SALE
+          - ORDER_CANCELLED
+          - ORDER_PARTIALLY_CANCELLED
+          - ORDER_IS_REPLACEMENT
+          - STOCK_RESERVED
+          - BACKORDERED
+          - BACKORDER_FILLED
+          - STOCK_REJECTED
+          - STOCK_RELEASED
+          - STOCK_COMMITTED
+          - STOCK_LOST
+          - COUPON_REDEEMED
+          - COUPON_REJECTED
+          - COUPON_RETURNED
+          - PAYMENT_REQUESTED
+          - PAYMENT_EXTENDED
+          - PAYMENT_TIMED_OUT
+          - PAYMENT_AUTHORIZED
+          - PAYMENT_CAPTURED
+          - PAYMENT_REFUNDED
+          - PAYMENT_CHARGED_BACK
+          - REFUND_FAILED
+          - PAY_AT_PICKUP_CHOSEN
+          - PAY_BY_TRANSFER_CHOSEN
+          - MONEY_RECEIVED
+          - MONEY_GIVEN_BACK
+          - MONEY_CORRECTED
+          - OFFLINE_PAYMENT_ACCEPTED
+          - OFFLINE_PAYMENT_COMPLETED
+          - OFFLINE_PAYMENT_REFUNDED
+          - ADDRESS_CHANGED
+          - ADDRESS_CHANGED_BY_STAFF
+          - ADDED_TO_BOX
+          - SHIPPED
+          - SHIPMENT_CORRECTED
+          - SHIPMENT_WITHDRAWN
+          - DELIVERED
+          - DELIVERY_WITHDRAWN
+          - PICKUP_READY
+          - PICKUP_EXTENDED
+          - PICKUP_WITHDRAWN
+          - STORE_MOVED
+          - COLLECTED
+          - WITHDRAWAL_REQUESTED
+          - WITHDRAWAL_REFUSED
+          - WITHDRAWAL_CANCELLED
+        data:
+          type: object
+          additionalProperties: {}
         detail:
           type: string
         outcome:
@@ -23062,6 +23130,8 @@ components:
           type: string
       required:
       - at
+      - code
+      - data
       - detail
       - outcome
       - step
@@ -23083,9 +23153,13 @@ components:
         paymentWindow:
           type: string
           format: duration
+          x-maximum: PT168H
+          x-minimum: PT1M
         reservationWindow:
           type: string
           format: duration
+          x-maximum: PT168H
+          x-minimum: PT1M
       required:
       - paymentWindow
       - reservationWindow
@@ -23374,6 +23448,8 @@ components:
         atPickupWithin:
           type: string
           format: duration
+          x-maximum: PT336H
+          x-minimum: PT1M
         offered:
           type: array
           items:
@@ -23383,6 +23459,8 @@ components:
         transferWithin:
           type: string
           format: duration
+          x-maximum: PT336H
+          x-minimum: PT1M
       required:
       - atPickupWithin
       - offered

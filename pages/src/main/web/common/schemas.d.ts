@@ -3617,6 +3617,10 @@ export interface components {
             amount?: number;
             at: string;
             bottles?: number;
+            code: "ORDER_PLACED" | "ORDER_OVERDUE" | "CANCELLATION_REQUESTED" | "SOLD_AT_POINT_OF_SALE" | "ORDER_CANCELLED" | "ORDER_PARTIALLY_CANCELLED" | "ORDER_IS_REPLACEMENT" | "STOCK_RESERVED" | "BACKORDERED" | "BACKORDER_FILLED" | "STOCK_REJECTED" | "STOCK_RELEASED" | "STOCK_COMMITTED" | "STOCK_LOST" | "COUPON_REDEEMED" | "COUPON_REJECTED" | "COUPON_RETURNED" | "PAYMENT_REQUESTED" | "PAYMENT_EXTENDED" | "PAYMENT_TIMED_OUT" | "PAYMENT_AUTHORIZED" | "PAYMENT_CAPTURED" | "PAYMENT_REFUNDED" | "PAYMENT_CHARGED_BACK" | "REFUND_FAILED" | "PAY_AT_PICKUP_CHOSEN" | "PAY_BY_TRANSFER_CHOSEN" | "MONEY_RECEIVED" | "MONEY_GIVEN_BACK" | "MONEY_CORRECTED" | "OFFLINE_PAYMENT_ACCEPTED" | "OFFLINE_PAYMENT_COMPLETED" | "OFFLINE_PAYMENT_REFUNDED" | "ADDRESS_CHANGED" | "ADDRESS_CHANGED_BY_STAFF" | "ADDED_TO_BOX" | "SHIPPED" | "SHIPMENT_CORRECTED" | "SHIPMENT_WITHDRAWN" | "DELIVERED" | "DELIVERY_WITHDRAWN" | "PICKUP_READY" | "PICKUP_EXTENDED" | "PICKUP_WITHDRAWN" | "STORE_MOVED" | "COLLECTED" | "WITHDRAWAL_REQUESTED" | "WITHDRAWAL_REFUSED" | "WITHDRAWAL_CANCELLED";
+            data: {
+                [key: string]: unknown;
+            };
             detail: string;
             outcome: "DONE" | "WAITING" | "REFUSED" | "ENDED";
             reason?: "STOCK_OUT" | "COUPON_REJECTED" | "PRODUCT_NOT_FOUND" | "PAYMENT_TIMEOUT" | "CUSTOMER_REQUEST" | "OPERATOR" | "INELIGIBLE" | "OVERDUE" | "STOCK_LOST" | "WAIT_EXPIRED" | "SOLD_AT_COUNTER";
@@ -6788,6 +6792,9 @@ export interface operations {
     };
     timelineTimeline: {
         parameters: {
+            query?: {
+                language?: string;
+            };
             path: {
                 id: string;
             };

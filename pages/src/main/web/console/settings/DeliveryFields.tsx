@@ -5,15 +5,14 @@ import { Field, type Fields } from "../../common/Field";
 import { freshKey } from "../../common/postOnce";
 import { amountOf, MoneyField } from "../MoneyField";
 import { text } from "../text";
-import { Check, Countries, EditButton, listOf } from "./controls";
+import bounds from "./bounds.json";
+import { Countries, EditButton, listOf } from "./controls";
+import { SettingField, settingsIn } from "./SettingField";
 import type { Settings } from "./values";
 import { placesOf, TryPostalCode, useZonePreview, ZoneReading } from "./ZonePreview";
 
 const words = text.settings;
 const labels = words.fields.DELIVERY;
-
-const ZONES_MAX = 30;
-const PRICES_MAX = 12;
 
 type Delivery = Settings["delivery"];
 type Price = Partial<Api["DeliveryPrice"]>;
@@ -21,9 +20,8 @@ type Zone = Partial<Omit<Api["DeliveryZone"], "prices">> & { prices: Price[] };
 
 const optionalAmount = (typed: string | undefined) => (typed ? amountOf(typed) : undefined);
 
-/** Reads the form. With zones it has no fields for the flat price, which then stays as saved. */
+/** Reads the lists. With zones, the form has no fields for the flat price, which stays as saved. */
 export function deliveryOf(fields: Fields, saved: Delivery) {
-  const offered = "offered" in fields;
   const zones = listOf(fields["zones"]).map((zone) => ({
     name: fields[`${zone}.name`]!,
     ...placesOf(fields, zone),
@@ -33,14 +31,7 @@ export function deliveryOf(fields: Fields, saved: Delivery) {
     })),
     freeFrom: optionalAmount(fields[`${zone}.freeFrom`]),
   }));
-  if (zones.length > 0) return { ...saved, offered, zones };
-  return {
-    offered,
-    cost: amountOf(fields["cost"]!),
-    freeFrom: optionalAmount(fields["freeFrom"]),
-    countries: listOf(fields["countries"]),
-    zones,
-  };
+  return zones.length > 0 ? { ...saved, zones } : { countries: listOf(fields["countries"]), zones };
 }
 
 /** Holds rows that can be added and removed. The names of a row's fields begin with its id. */
@@ -57,6 +48,7 @@ function useRows<T>(name: string, initial: T[]) {
 /** The fields for one flat price, or for zones with their prices by the number of bottles. */
 export function DeliveryFields({ delivery, all }: { delivery: Delivery; all: string[] }) {
   const { rows, ids, add, remove } = useRows<Zone>("zones", delivery.zones);
+  const setting = settingsIn("DELIVERY", delivery);
   const rule = useRef<HTMLParagraphElement>(null);
   const preview = useZonePreview(rule);
   // The first zone takes over the flat price, so that adding it does not refuse any place yet.
@@ -64,24 +56,11 @@ export function DeliveryFields({ delivery, all }: { delivery: Delivery; all: str
     add(rows.length > 0 ? { prices: [{}] } : { ...delivery, prices: [{ cost: delivery.cost }] });
   return (
     <>
-      <Check name="offered" isChecked={delivery.offered}>
-        {labels.offered}
-      </Check>
+      <SettingField {...setting("offered")} />
       {rows.length === 0 && (
         <>
-          <MoneyField
-            name="cost"
-            label={labels.cost}
-            initial={delivery.cost}
-            hint={words.forNewOrders}
-            required
-          />
-          <MoneyField
-            name="freeFrom"
-            label={labels.freeFrom}
-            initial={delivery.freeFrom}
-            hint={words.freeFromHint}
-          />
+          <SettingField {...setting("cost")} hint={words.forNewOrders} />
+          <SettingField {...setting("freeFrom")} hint={words.freeFromHint} required={false} />
           <Countries
             name="countries"
             label={labels.countries}
@@ -101,7 +80,7 @@ export function DeliveryFields({ delivery, all }: { delivery: Delivery; all: str
           <Field
             name={`${id}.name`}
             label={words.zones.name}
-            maxLength={40}
+            maxLength={bounds.ZoneForm.name.max}
             defaultValue={zone.name}
             required
           />
@@ -131,7 +110,7 @@ export function DeliveryFields({ delivery, all }: { delivery: Delivery; all: str
           </div>
         </fieldset>
       ))}
-      {rows.length < ZONES_MAX && (
+      {rows.length < bounds.DELIVERY.zones.max && (
         <div class="row">
           <EditButton onClick={addZone}>{words.zones.add}</EditButton>
         </div>
@@ -154,7 +133,8 @@ function Prices({ name, prices }: { name: string; prices: Price[] }) {
             name={`${id}.upTo`}
             label={words.zones.upTo}
             type="number"
-            min={1}
+            min={bounds.ZonePriceForm.upTo.min}
+            max={bounds.ZonePriceForm.upTo.max}
             defaultValue={upTo?.toString()}
             required={id !== last}
           />
@@ -163,7 +143,7 @@ function Prices({ name, prices }: { name: string; prices: Price[] }) {
       ))}
       <p class="soft">{words.zones.pricesHint}</p>
       <div class="row">
-        {rows.length < PRICES_MAX && (
+        {rows.length < bounds.ZoneForm.prices.max && (
           <EditButton onClick={() => add({})}>{words.zones.addPrice}</EditButton>
         )}
         {rows.length > 1 && (

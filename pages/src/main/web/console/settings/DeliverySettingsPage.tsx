@@ -4,16 +4,10 @@ import { Field, type Fields } from "../../common/Field";
 import { newId } from "../newId";
 import { text } from "../text";
 import { textOf } from "../textOf";
-import {
-  AllLanguages,
-  Check,
-  DAY,
-  DurationField,
-  durationOf,
-  EditButton,
-  listOf,
-} from "./controls";
+import bounds from "./bounds.json";
+import { AllLanguages, Check, EditButton, listOf } from "./controls";
 import { DeliveryFields, deliveryOf } from "./DeliveryFields";
+import { SettingField, settingsIn } from "./SettingField";
 import { SettingsBoard, SettingsForm } from "./SettingsForm";
 import type { Settings } from "./values";
 
@@ -40,8 +34,6 @@ export const DeliverySettingsPage = () => (
 );
 
 const pickupOf = (fields: Fields) => ({
-  offered: "offered" in fields,
-  collectWithin: durationOf(fields["collectWithin"], DAY),
   stores: listOf(fields["stores"]).map((id) => ({
     id,
     name: textOf(fields, `${id}.name`)!,
@@ -55,21 +47,12 @@ const pickupOf = (fields: Fields) => ({
 type Draft = Partial<Api["PickupStore"]> & { id: string };
 
 function PickupFields({ pickup }: { pickup: Settings["pickup"] }) {
-  const labels = words.fields.PICKUP;
+  const setting = settingsIn("PICKUP", pickup);
   const [stores, setStores] = useState<Draft[]>(pickup.stores);
   return (
     <>
-      <Check name="offered" isChecked={pickup.offered}>
-        {labels.offered}
-      </Check>
-      <DurationField
-        name="collectWithin"
-        label={`${labels.collectWithin} (${words.days})`}
-        hint={words.collectHint}
-        value={pickup.collectWithin}
-        unit={DAY}
-        range={[DAY, 90 * DAY]}
-      />
+      <SettingField {...setting("offered")} />
+      <SettingField {...setting("collectWithin")} hint={words.collectHint} unit="days" />
       <input type="hidden" name="stores" value={stores.map(({ id }) => id).join()} />
       {stores.map((store, index) => (
         <fieldset key={store.id} class="stack store">
@@ -85,7 +68,7 @@ function PickupFields({ pickup }: { pickup: Settings["pickup"] }) {
           <Field
             name={`${store.id}.licence`}
             label={words.storeFields.licence}
-            maxLength={60}
+            maxLength={bounds.StoreForm.licence.max}
             defaultValue={store.licence}
           />
           <div class="row">

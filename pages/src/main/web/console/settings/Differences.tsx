@@ -5,7 +5,7 @@ import { duration, money, secondsOf } from "../../common/format";
 import { languages, type ByLanguage } from "../../common/language";
 import { languageName } from "../languageName";
 import { text } from "../text";
-import type { SectionName, SettingsChange } from "./values";
+import { boundsOf, type SectionName, type SettingsChange } from "./values";
 
 const words = text.settings;
 
@@ -49,7 +49,7 @@ function Value({ section, field, of }: { section: SectionName; field: string; of
     );
   if (section === "WAYS_TO_PAY" && field === "offered" && of)
     return <>{(of as Api["OfferedWay"][]).map(methodInWords).join("; ")}</>;
-  return <>{inWords(field, of)}</>;
+  return <>{inWords(section, field, of)}</>;
 }
 
 const versions = (of: ByLanguage) =>
@@ -72,20 +72,13 @@ function zoneInWords({ name, countries, postalCodes, prices, freeFrom }: Api["De
   return `${name} (${parts.filter(Boolean).join("; ")})`;
 }
 
-function inWords(field: string, value: unknown): string {
+function inWords(section: SectionName, field: string, value: unknown): string {
   if (value === undefined) return words.none;
   if (typeof value === "boolean") return value ? words.yes : words.no;
+  const kind = boundsOf(section)[field]?.kind;
+  if (kind === "money") return money(value as number);
+  if (kind === "duration") return duration(secondsOf(value as string));
   switch (field) {
-    case "cost":
-    case "freeFrom":
-      return money(value as number);
-    case "paymentWindow":
-    case "reservationWindow":
-    case "atPickupWithin":
-    case "transferWithin":
-    case "pause":
-    case "collectWithin":
-      return duration(secondsOf(value as string));
     case "country":
       return countryName(value as string);
     case "countries":

@@ -1,6 +1,7 @@
 import type { Api } from "../../common/api";
 import { useLoaded } from "../../common/useLoaded";
 import { text } from "../text";
+import bounds from "./bounds.json";
 import { AllLanguages } from "./controls";
 import { SettingsBoard, SettingsForm } from "./SettingsForm";
 import { textOf } from "../textOf";
@@ -52,7 +53,7 @@ function Wording({ kind, published }: Props) {
         label={words.wording}
         value={inForce.text}
         rows={14}
-        maxLength={40_000}
+        maxLength={Math.min(bounds.TERMS.ko.max, bounds.TERMS.en.max)}
         isRequired
       />
       <p class="soft">{words.wordingHint}</p>

@@ -1,13 +1,11 @@
 import type { Api } from "../../common/api";
-import { Field, type Fields } from "../../common/Field";
 import { text } from "../text";
-import { DAY, DurationField, durationOf, HOUR, MINUTE } from "./controls";
+import { SettingField, settingsIn } from "./SettingField";
 import { SettingsBoard, SettingsForm } from "./SettingsForm";
 import type { Settings } from "./values";
 import { ShopMethodFields, shopMethodsOf } from "./PaymentMethodFields";
 
 const words = text.settings;
-const WEEK = 7 * DAY;
 
 /** The payment methods, the times to pay, the limits of unpaid orders, VAT and the age check. */
 export const OrderSettingsPage = () => (
@@ -21,28 +19,17 @@ export const OrderSettingsPage = () => (
         >
           {(settings) => <ShopMethodFields of={settings} />}
         </SettingsForm>
-        <SettingsForm latest={latest} section="TIMES_TO_PAY" valueOf={timesOf}>
+        <SettingsForm latest={latest} section="TIMES_TO_PAY">
           {({ timesToPay }) => <TimeFields times={timesToPay} />}
         </SettingsForm>
-        <SettingsForm latest={latest} section="LIMITS" valueOf={limitsOf}>
+        <SettingsForm latest={latest} section="LIMITS">
           {({ limits }) => <LimitFields limits={limits} />}
         </SettingsForm>
-        <SettingsForm
-          latest={latest}
-          section="VAT"
-          valueOf={({ percent }) => ({ percent: Number(percent) })}
-        >
+        <SettingsForm latest={latest} section="VAT">
           {({ vat }) => (
-            <Field
-              type="number"
-              name="percent"
-              label={words.fields.VAT.percent}
+            <SettingField
+              {...settingsIn("VAT", { percent: 0, ...vat })("percent")}
               hint={words.vatHint}
-              min={0}
-              max={100}
-              step={0.01}
-              defaultValue={String(vat.percent ?? 0)}
-              required
             />
           )}
         </SettingsForm>
@@ -74,63 +61,30 @@ export const OrderSettingsPage = () => (
   </SettingsBoard>
 );
 
-const timesOf = ({ paymentWindow, reservationWindow }: Fields) => ({
-  paymentWindow: durationOf(paymentWindow, MINUTE),
-  reservationWindow: durationOf(reservationWindow, HOUR),
-});
-
-const TimeFields = ({ times }: { times: Settings["timesToPay"] }) => (
-  <>
-    <DurationField
-      name="paymentWindow"
-      label={`${words.fields.TIMES_TO_PAY.paymentWindow} (${words.minutes})`}
-      hint={words.paymentWindowHint}
-      value={times.paymentWindow}
-      unit={MINUTE}
-      range={[MINUTE, WEEK]}
-    />
-    <DurationField
-      name="reservationWindow"
-      label={`${words.fields.TIMES_TO_PAY.reservationWindow} (${words.hours})`}
-      hint={words.reservationWindowHint}
-      value={times.reservationWindow}
-      unit={HOUR}
-      range={[6 * MINUTE, WEEK]}
-    />
-  </>
-);
-
-const limitsOf = ({ bottlesMax, lapsedOrdersMax, pause, reservedUnitsMax }: Fields) => ({
-  bottlesMax: Number(bottlesMax),
-  lapsedOrdersMax: Number(lapsedOrdersMax),
-  pause: durationOf(pause, MINUTE),
-  reservedUnitsMax: Number(reservedUnitsMax),
-});
-
-function LimitFields({ limits }: { limits: Settings["limits"] }) {
-  const labels = words.fields.LIMITS;
-  const count = (name: Exclude<keyof typeof limits, "pause">, min: number) => ({
-    name,
-    label: labels[name],
-    min,
-    defaultValue: String(limits[name]),
-    required: true,
-  });
+function TimeFields({ times }: { times: Settings["timesToPay"] }) {
+  const setting = settingsIn("TIMES_TO_PAY", times);
   return (
     <>
-      <Field type="number" {...count("bottlesMax", 0)} hint={words.noLimitHint} />
+      <SettingField {...setting("paymentWindow")} hint={words.paymentWindowHint} unit="minutes" />
+      <SettingField
+        {...setting("reservationWindow")}
+        hint={words.reservationWindowHint}
+        unit="hours"
+      />
+    </>
+  );
+}
+
+function LimitFields({ limits }: { limits: Settings["limits"] }) {
+  const setting = settingsIn("LIMITS", limits);
+  return (
+    <>
+      <SettingField {...setting("bottlesMax")} hint={words.noLimitHint} />
       <div class="side-by-side">
-        <Field type="number" {...count("lapsedOrdersMax", 0)} hint={words.noLimitHint} />
-        <DurationField
-          name="pause"
-          label={`${labels.pause} (${words.minutes})`}
-          hint={words.pauseHint}
-          value={limits.pause}
-          unit={MINUTE}
-          range={[MINUTE, WEEK]}
-        />
+        <SettingField {...setting("lapsedOrdersMax")} hint={words.noLimitHint} />
+        <SettingField {...setting("pause")} hint={words.pauseHint} unit="minutes" />
       </div>
-      <Field type="number" {...count("reservedUnitsMax", 1)} />
+      <SettingField {...setting("reservedUnitsMax")} />
     </>
   );
 }

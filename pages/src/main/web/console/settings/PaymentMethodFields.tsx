@@ -5,7 +5,8 @@ import { Field, type Fields } from "../../common/Field";
 import { useLoaded } from "../../common/useLoaded";
 import { useGroups } from "../customer/groups";
 import { text } from "../text";
-import { DAY, DurationField, durationOf, MINUTE } from "./controls";
+import bounds from "./bounds.json";
+import { SettingField, settingsIn } from "./SettingField";
 
 type Offered = Api["OfferedWay"];
 type Method = Offered["way"];
@@ -86,36 +87,26 @@ function GroupLimit({ groups, chosen, onChoose }: LimitProps) {
 /** Reads the form of `ShopMethodFields`. A method that is turned off keeps its time. */
 export function shopMethodsOf(fields: Fields, before: Api["WaysToPay"]) {
   const { bank, number = "", holder = "" } = fields;
-  const time = (name: Time) => (fields[name] ? durationOf(fields[name], DAY) : before[name]);
   return {
     offered: methodsOf(fields),
-    atPickupWithin: time("atPickupWithin"),
-    transferWithin: time("transferWithin"),
+    atPickupWithin: before.atPickupWithin,
+    transferWithin: before.transferWithin,
     ...(bank && { account: { bank, number, holder } }),
   };
 }
 
-type Time = "atPickupWithin" | "transferWithin";
-
 export function ShopMethodFields({ of: { waysToPay, pickup } }: { of: Api["ShopSettings"] }) {
   const [chosen, setChosen] = useState(waysToPay.offered);
   const has = (way: Method) => chosen.some((it) => it.way === way);
-  const time = (name: Time) => (
-    <DurationField
-      key={name}
-      name={name}
-      label={`${labels[name]} (${text.settings.days})`}
-      hint={words.timeHint}
-      value={waysToPay[name]}
-      unit={DAY}
-      range={[MINUTE, 14 * DAY]}
-    />
+  const setting = settingsIn("WAYS_TO_PAY", waysToPay);
+  const time = (name: "atPickupWithin" | "transferWithin") => (
+    <SettingField key={name} {...setting(name)} hint={words.timeHint} unit="days" />
   );
   const account = (name: keyof Api["BankAccount"]) => ({
     name,
     label: words.account[name],
     defaultValue: waysToPay.account?.[name],
-    maxLength: 100,
+    maxLength: bounds.BankAccountForm[name].max,
     required: true,
   });
   return (

@@ -11,6 +11,7 @@ import { Board } from "../Board";
 import { Section } from "../Section";
 import { text } from "../text";
 import { Differences, labelOf } from "./Differences";
+import { typedSettings } from "./SettingField";
 import { lastChangeOf, type SectionName, type Settings, type View } from "./values";
 
 const words = text.settings;
@@ -60,8 +61,8 @@ type Props<S extends SectionName> = {
   also?: SectionName;
   span?: number;
   button?: string;
-  /** Makes the section's value for the API. */
-  valueOf: (fields: Fields) => Values[S];
+  /** Makes the parts of the section's value that are more than one input, such as lists. */
+  valueOf?: (fields: Fields) => Partial<Values[S]>;
   onSaved?: (saved: Settings) => Promise<void>;
   children: (settings: Settings) => ComponentChildren;
 };
@@ -86,9 +87,11 @@ export function SettingsForm<S extends SectionName>(props: Props<S>) {
     setSaved(false);
   };
   const submit = (event: SubmitEvent) => {
+    const fields = fieldsOf(event);
+    const typed = typedSettings(section, event.currentTarget as HTMLFormElement);
     const body = {
       basedOn: shown.settings.version,
-      value: valueOf(fieldsOf(event)),
+      value: { ...valueOf?.(fields), ...typed },
     } as Edit<SectionName>;
     const path = PATHS[section as SectionName];
     edit();

@@ -11,8 +11,10 @@ import { scaled } from "../scaled";
 import { FileField } from "../stock/FileField";
 import { text } from "../text";
 import { textOf } from "../textOf";
+import bounds from "./bounds.json";
 import { AllLanguages, Check, Choice, countryOptions, EditButton, type Option } from "./controls";
 import { LanguageFields, languagesOf } from "./LanguageFields";
+import { SettingField, settingsIn } from "./SettingField";
 import { SettingsBoard, SettingsForm } from "./SettingsForm";
 import { lastChangeOf, type Settings, type View } from "./values";
 
@@ -34,17 +36,12 @@ export const ShopSettingsPage = () => (
           latest={latest}
           section="REGION"
           also="VAT"
-          valueOf={({ vatPercent, ...fields }) => ({
-            ...latest.view.settings.region,
-            ...fields,
-            withdrawalDays: Number(fields["withdrawalDays"]),
-            ...(vatPercent && { vatPercent: Number(vatPercent) }),
-          })}
+          valueOf={(fields) => ({ ...latest.view.settings.region, ...fields })}
           onSaved={reloadIfOutdated}
         >
           {(settings) => <RegionFields saved={settings} view={latest.view} />}
         </SettingsForm>
-        <SettingsForm latest={latest} section="MERCHANT" valueOf={(fields) => fields}>
+        <SettingsForm latest={latest} section="MERCHANT">
           {({ merchant }) => (
             <MerchantFields merchant={merchant} country={latest.view.settings.region.country} />
           )}
@@ -63,11 +60,8 @@ export const ShopSettingsPage = () => (
 );
 
 const lookOf = (fields: Fields) => ({
-  name: fields["name"]!,
-  logo: fields["logo"],
   accent: fields["hasAccent"] && fields["accent"],
   intro: textOf(fields, "intro"),
-  picture: fields["picture"],
 });
 
 function LookFields({ look }: { look: Settings["look"] }) {
@@ -75,14 +69,7 @@ function LookFields({ look }: { look: Settings["look"] }) {
   return (
     <>
       <div class="side-by-side">
-        <Field
-          name="name"
-          label={labels.name}
-          hint={words.nameHint}
-          maxLength={60}
-          defaultValue={look.name}
-          required
-        />
+        <SettingField {...settingsIn("LOOK", look)("name")} hint={words.nameHint} />
         <div class="stack">
           <Field
             type="color"
@@ -151,30 +138,24 @@ function MerchantFields({
   merchant: Settings["merchant"];
   country: string;
 }) {
-  const field = (name: keyof typeof merchant, maxLength: number, required: boolean) => ({
-    name,
-    label: words.fields.MERCHANT[name],
-    defaultValue: merchant[name],
-    maxLength,
-    required,
-  });
+  const setting = settingsIn("MERCHANT", merchant);
   const isKorean = country === "KR";
   return (
     <>
       <p>{words.merchantDetail}</p>
       <div class="side-by-side">
-        <Field {...field("name", 100, true)} />
-        <Field {...field("representative", 100, isKorean)} />
+        <SettingField {...setting("name")} />
+        <SettingField {...setting("representative")} required={isKorean} />
       </div>
-      <Field {...field("address", 300, true)} />
+      <SettingField {...setting("address")} />
       <div class="side-by-side">
-        <Field {...field("phone", 40, true)} type="tel" />
-        <Field {...field("email", 254, true)} type="email" hint={words.emailHint} />
+        <SettingField {...setting("phone")} type="tel" />
+        <SettingField {...setting("email")} type="email" hint={words.emailHint} />
       </div>
       <div class="side-by-side">
-        <Field {...field("businessNumber", 60, isKorean)} />
+        <SettingField {...setting("businessNumber")} required={isKorean} />
         {(isKorean || merchant.mailOrderNumber) && (
-          <Field {...field("mailOrderNumber", 60, isKorean)} />
+          <SettingField {...setting("mailOrderNumber")} required={isKorean} />
         )}
       </div>
     </>
@@ -241,8 +222,8 @@ function RegionFields({ saved, view }: { saved: Settings; view: View }) {
         name="vatPercent"
         label={words.fields.VAT.percent}
         {...(rules?.vatPercent === undefined && { hint: words.askForVat })}
-        min={0}
-        max={100}
+        min={bounds.REGION.vatPercent.min}
+        max={bounds.REGION.vatPercent.max}
         step="0.01"
         defaultValue={String(vat ?? "")}
         required={isOther || vat !== undefined}
@@ -253,8 +234,8 @@ function RegionFields({ saved, view }: { saved: Settings; view: View }) {
         name="withdrawalDays"
         label={labels.withdrawalDays}
         hint={daysMin ? words.legalDays({ days: daysMin }) : words.withdrawalHint}
-        min={daysMin || 1}
-        max={365}
+        min={daysMin || bounds.REGION.withdrawalDays.min}
+        max={bounds.REGION.withdrawalDays.max}
         defaultValue={String(proposal?.withdrawalDaysMin || saved.region.withdrawalDays)}
         required
       />

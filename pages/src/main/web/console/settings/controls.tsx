@@ -2,11 +2,11 @@ import type { ComponentChildren, SelectHTMLAttributes } from "preact";
 import { useId, useState } from "preact/hooks";
 import { countryName } from "../../common/address";
 import { Field } from "../../common/Field";
-import { secondsOf } from "../../common/format";
 import { language, languages, type ByLanguage } from "../../common/language";
 import { languageName } from "../languageName";
 import { text } from "../text";
 import { TextArea } from "../TextArea";
+import bounds from "./bounds.json";
 
 type CheckProps = { name: string; isChecked: boolean; children: ComponentChildren };
 
@@ -124,7 +124,14 @@ type TextProps = {
 
 /** A text in each language, as the fields that `textOf` reads. */
 export function AllLanguages(props: TextProps) {
-  const { name, label, value, rows, maxLength = 400, isRequired = false } = props;
+  const {
+    name,
+    label,
+    value,
+    rows,
+    maxLength = bounds.ShortText.en.max,
+    isRequired = false,
+  } = props;
   return (
     <div class="side-by-side">
       {languages.map((it) => {
@@ -145,32 +152,3 @@ export function AllLanguages(props: TextProps) {
     </div>
   );
 }
-
-export const [MINUTE, HOUR, DAY] = [60, 3_600, 86_400];
-
-type DurationProps = {
-  name: string;
-  label: string;
-  hint?: string;
-  value: string;
-  /** The length in seconds of the unit that the label names, such as 60 for minutes. */
-  unit: number;
-  /** The shortest and the longest allowed duration, in seconds. */
-  range: [min: number, max: number];
-};
-
-export const DurationField = ({ value, unit, range: [min, max], ...field }: DurationProps) => (
-  <Field
-    {...field}
-    type="number"
-    min={min / unit}
-    max={max / unit}
-    step="any"
-    defaultValue={String(secondsOf(value) / unit)}
-    required
-  />
-);
-
-/** Converts what was typed into a `DurationField` to the ISO 8601 duration that the API expects. */
-export const durationOf = (typed: string | undefined, unit: number) =>
-  `PT${Math.round(Number(typed) * unit)}S`;

@@ -30,7 +30,8 @@ export function Ended({ order, entries, refunds }: EndedProps) {
   const codes = entries.map(({ code }) => code);
   // A refund in any state other than REFUNDED has a notice of its own, and so has money that staff
   // have recorded.
-  const isPlain = !codes.includes("MONEY_RECEIVED") && refunds.every(({ state }) => state === "REFUNDED");
+  const isPlain =
+    !codes.includes("MONEY_RECEIVED") && refunds.every(({ state }) => state === "REFUNDED");
   return (
     <StatusPanel title={title} settled>
       <p>

@@ -73,8 +73,8 @@ function OrderDetails({ order, reload, payment }: OrderProps & { payment: Paymen
             (state !== "REFUNDED" || message) && (
               <p key={id} class="notice">
                 {state === "SETTLED" && order.directPayment
-                    ? text.givenBack({ amount: money(amount) })
-                    : text.refunds[state]({ amount: money(amount) })}{" "}
+                  ? text.givenBack({ amount: money(amount) })
+                  : text.refunds[state]({ amount: money(amount) })}{" "}
                 {settlement} {message}
               </p>
             ),

@@ -1,7 +1,6 @@
 package com.winemall.gateway;
 
 import com.winemall.embedded.FreePorts;
-import com.winemall.settings.SavedSettings;
 import com.winemall.settings.ServiceKeys;
 import com.winemall.test.TestTokens;
 import com.winemall.tokens.Revocation;
@@ -62,7 +61,7 @@ final class FakeService {
     private final FakeFeed feed = new FakeFeed();
     private final List<Revocation> revocations = new CopyOnWriteArrayList<>();
     private final Map<String, Function<JsonNode, Mono<?>>> scripted = new ConcurrentHashMap<>();
-    private volatile @Nullable SavedSettings settings;
+    private volatile @Nullable JsonNode settings;
 
     private @Nullable DisposableServer server;
 
@@ -95,7 +94,7 @@ final class FakeService {
     }
 
     /// Sets this service's read model of the shop's settings.
-    void keep(SavedSettings saved) {
+    void keep(JsonNode saved) {
         settings = saved;
     }
 
@@ -161,7 +160,7 @@ final class FakeService {
     private Publisher<Void> settings(HttpServerRequest request, HttpServerResponse response) {
         var saved = settings;
         long after = Long.parseLong(request.uri().substring(request.uri().indexOf('=') + 1));
-        return saved == null || saved.version() <= after
+        return saved == null || saved.get("version").asLong() <= after
                 ? response.status(204).send()
                 : response.sendByteArray(Mono.just(JSON.writeValueAsBytes(saved)));
     }

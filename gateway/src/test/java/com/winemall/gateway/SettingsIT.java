@@ -12,7 +12,6 @@ import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.LegalText;
 import com.winemall.settings.LegalTexts;
 import com.winemall.settings.Look;
-import com.winemall.settings.SavedSettings;
 import com.winemall.settings.SharedRead;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import reactor.core.publisher.Mono;
+import tools.jackson.databind.json.JsonMapper;
 
 @GatewayTest
 class SettingsIT {
@@ -130,9 +130,12 @@ class SettingsIT {
     private void publish(FakeService by, Look look, LegalTexts texts, AgeRule age) {
         long version = settings.get().version() + 1;
         by.keep(
-                new SavedSettings(
-                        version, null, look, null, null, texts, null, null, null, null, null, age,
-                        null, null));
+                JsonMapper.shared()
+                        .createObjectNode()
+                        .put("version", version)
+                        .putPOJO("look", look)
+                        .putPOJO("texts", texts)
+                        .putPOJO("age", age));
         await().until(() -> settings.get().version() == version);
     }
 }

@@ -50,6 +50,17 @@ class SourcesTest {
                 .isEqualTo(run("src/test/web/schemas.mjs"));
     }
 
+    @Test
+    @Tag("slow")
+    void the_bounds_of_the_settings_are_those_of_the_openapi_document() throws Exception {
+        assumeTrue(hasPackages, "Install npm to read the OpenAPI document");
+
+        assertThat(Path.of("src/main/web/console/settings/bounds.json"))
+                .as("outdated; create it again: npm run --prefix pages schemas")
+                .content(UTF_8)
+                .isEqualTo(run("src/test/web/bounds.mjs"));
+    }
+
     /// This includes `calls.test-d.ts`, whose wrong calls of the API must not compile.
     @Test
     void sources_have_no_type_errors() throws Exception {

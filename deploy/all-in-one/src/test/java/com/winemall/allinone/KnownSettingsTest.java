@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.winemall.settings.KnownSetting;
 import com.winemall.settings.KnownSettings;
 import com.winemall.settings.Providers;
+import com.winemall.settings.Section;
 import com.winemall.settings.ServiceKeys;
+import com.winemall.settings.SettingDefinition;
 import com.winemall.starter.secret.Secret;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -52,6 +54,11 @@ class KnownSettingsTest {
     void the_list_has_exactly_the_settings_that_the_services_read() {
         Set<String> read = new TreeSet<>(READ_BY_NAME);
         BOUND.forEach(setting -> read.add(setting.name()));
+        Stream.of(Section.class.getPermittedSubclasses())
+                .flatMap(section -> SettingDefinition.allOf(section).stream())
+                .map(setting -> setting.declared().property())
+                .filter(property -> !property.isEmpty())
+                .forEach(read::add);
         Stream.of(Service.values())
                 .map(service -> service.id + "/src/main/resources/application.yaml")
                 .forEach(file -> read.addAll(placeholders(file)));

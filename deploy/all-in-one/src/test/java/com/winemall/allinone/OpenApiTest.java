@@ -7,6 +7,7 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 import com.fasterxml.jackson.databind.JsonNode;
 import com.winemall.gateway.access.PublicPaths;
 import com.winemall.notification.webhook.WebhookDescriptions;
+import com.winemall.order.settings.SettingSchemas;
 import com.winemall.product.catalogue.ProductSchemas;
 import com.winemall.starter.openapi.OpenApiAutoConfiguration;
 import com.winemall.user.member.ConstraintSchemas;
@@ -80,6 +81,7 @@ class OpenApiTest {
                 .withPropertyValues("springdoc.writer-with-order-by-keys=true")
                 .withInitializer(AllControllers::addTo)
                 .withBean(ProductSchemas.class)
+                .withBean(SettingSchemas.class)
                 .withBean(WebhookDescriptions.class)
                 .withBean(NameRecorder.class)
                 .withBean(ConstraintSchemas.class)

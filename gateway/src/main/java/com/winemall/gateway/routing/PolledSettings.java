@@ -18,7 +18,6 @@ import reactor.core.Disposable;
 import reactor.core.Disposables;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
-import tools.jackson.databind.json.JsonMapper;
 
 /// Asks order-service for newer settings every second. While it does not answer, the read models of
 /// other services are read, so a gateway that starts during its outage still gets the last version.
@@ -74,10 +73,7 @@ class PolledSettings implements CurrentSettings, SmartLifecycle {
         return calls.get(new Upstream(service, TimeoutProfile.LIVE), path, Map.of())
                 .map(response -> {
                     if (response.isOk()) {
-                        current =
-                                JsonMapper.shared()
-                                        .readValue(response.body(), SavedSettings.class)
-                                        .over(initial);
+                        current = SavedSettings.read(response.body(), initial);
                         log.atInfo()
                                 .addKeyValue("version", current.version())
                                 .log("shop settings applied");

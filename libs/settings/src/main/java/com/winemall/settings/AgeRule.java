@@ -1,4 +1,7 @@
 package com.winemall.settings;
 
 /// What a customer can do only with a proof of age.
-public record AgeRule(AdultsOnly adultCheck) implements Section {}
+public record AgeRule(
+        @Setting(initial = "OFF", required = true, property = "winemall.shop.adult-check")
+                AdultsOnly adultCheck)
+        implements Section {}

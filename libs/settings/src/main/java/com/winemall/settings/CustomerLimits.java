@@ -12,7 +12,32 @@ import java.time.Duration;
 /// @param reservedUnitsMax the most units of one product that a customer's backorders can ask for
 ///   in total
 public record CustomerLimits(
-        int bottlesMax, int lapsedOrdersMax, Duration pause, int reservedUnitsMax)
+        @Setting(
+                        initial = "24",
+                        max = "100000",
+                        required = true,
+                        property = "winemall.orders.unpaid.bottles-max")
+                int bottlesMax,
+        @Setting(
+                        initial = "3",
+                        max = "1000",
+                        required = true,
+                        property = "winemall.orders.unpaid.lapsed-orders-max")
+                int lapsedOrdersMax,
+        @Setting(
+                        initial = "1h",
+                        min = "1m",
+                        max = "7d",
+                        required = true,
+                        property = "winemall.orders.unpaid.pause")
+                Duration pause,
+        @Setting(
+                        initial = "12",
+                        min = "1",
+                        max = "100000",
+                        required = true,
+                        property = "winemall.reservations.units-max")
+                int reservedUnitsMax)
         implements Section {
 
     /// Returns whether unpaid orders are limited in any way.

@@ -12,12 +12,26 @@ import org.jspecify.annotations.Nullable;
 ///   countries
 /// @param zones if there are any, they apply instead of `cost`, `freeFrom` and `countries`
 public record DeliveryOffer(
-        boolean offered,
-        long cost,
-        @Nullable Long freeFrom,
+        @Setting(initial = "true", required = true, property = "winemall.fulfilment.delivery")
+                boolean offered,
+        @Setting(
+                        initial = "0",
+                        max = "" + DeliveryOffer.AMOUNT_MAX,
+                        money = true,
+                        required = true,
+                        property = "winemall.fulfilment.delivery-cost")
+                long cost,
+        @Setting(
+                        max = "" + DeliveryOffer.AMOUNT_MAX,
+                        money = true,
+                        property = "winemall.fulfilment.delivery-free-from")
+                @Nullable Long freeFrom,
         List<String> countries,
         List<DeliveryZone> zones)
         implements Section {
+
+    /// The bound of each amount of a delivery, in minor units.
+    public static final long AMOUNT_MAX = 1_000_000_000;
 
     public Tariff tariff() {
         return zones.isEmpty() ? Tariff.flat(cost, freeFrom, countries) : new Tariff(zones);

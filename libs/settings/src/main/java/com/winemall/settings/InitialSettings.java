@@ -4,8 +4,6 @@ import com.winemall.contracts.Language;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.PaymentMethod;
 import com.winemall.settings.PickupOffer.PickupStore;
-import java.math.BigDecimal;
-import java.time.Duration;
 import java.time.ZoneId;
 import java.util.Currency;
 import java.util.List;
@@ -19,8 +17,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 import org.springframework.core.env.Environment;
 
-/// Reads the first values of the [ShopSettings] from the properties. Each section has these values
-/// until the merchant saves it in the console.
+/// Reads the first values of the [ShopSettings]. Each section has these values until the merchant
+/// saves it in the console. A [Setting] declares its own first value, so this class has only lists,
+/// and values that have a format or depend on others.
 public final class InitialSettings {
 
     /// The name of a shop whose merchant has not chosen one.
@@ -40,49 +39,82 @@ public final class InitialSettings {
 
     private static ShopSettings of(Binder binder) {
         var shop = bind(binder, Shop.class);
-        var merchant = bind(binder, Merchant.class);
-        var fulfilment = bind(binder, Fulfilment.class);
-        var times = bind(binder, Times.class);
-        var unpaid = bind(binder, Unpaid.class);
+        var seller = bind(binder, Seller.class);
+        var merchant =
+                SectionBuilder.initial(Merchant.class, binder)
+                        .set("name", seller.name())
+                        .set("email", seller.email())
+                        .build();
         var law = new ConsumerLaw(shop.country(), shop.zone(), shop.withdrawalDays());
-        var currency = new ShopCurrency(shop.currency());
-        var seller =
-                merchant.name() == null || merchant.name().isBlank()
-                        ? PRODUCT_NAME
-                        : merchant.name();
-        return new ShopSettings(
-                0,
-                // A shop whose properties name the seller is set up without the console, so it
-                // does not wait to be opened there.
-                new Opening(
-                        Objects.requireNonNullElse(shop.open(), merchant.missing(law).isEmpty())),
-                new Look(shop.name().isBlank() ? seller : shop.name(), null, null, null, null),
-                merchant,
-                new ShopRegion(
-                        law.country(), law.zone(), currency.currency(), law.withdrawalDays()),
-                new LegalTexts(null, null),
-                new DeliveryOffer(
-                        fulfilment.delivery(),
-                        fulfilment.deliveryCost(),
-                        fulfilment.deliveryFreeFrom(),
-                        fulfilment.countries(),
-                        List.of()),
-                new PickupOffer(
-                        fulfilment.pickup(),
-                        fulfilment.collectWithin(),
-                        fulfilment.stores().stream().map(Store::store).toList(),
-                        List.of()),
-                new Vat(shop.vatPercent()),
-                new TimesToPay(times.paymentWindow(), times.reservationWindow()),
-                new CustomerLimits(
-                        unpaid.bottlesMax(),
-                        unpaid.lapsedOrdersMax(),
-                        unpaid.pause(),
-                        bind(binder, Reservations.class).unitsMax()),
-                new AgeRule(shop.adultCheck()),
-                new ShopLanguages(
-                        shop.languages().stream().map(InitialSettings::language).toList()),
-                bind(binder, Methods.class).section());
+        var sellerName =
+                seller.name() == null || seller.name().isBlank() ? PRODUCT_NAME : seller.name();
+        // A shop whose properties name the seller is set up without the console, so it does not
+        // wait to be opened there.
+        boolean isOpen = Objects.requireNonNullElse(shop.open(), merchant.missing(law).isEmpty());
+        var fulfilment = bind(binder, Fulfilment.class);
+        var methods = bind(binder, Methods.class);
+        var settings =
+                new ShopSettings(
+                        0,
+                        SectionBuilder.initial(Opening.class, binder).set("open", isOpen).build(),
+                        SectionBuilder.initial(Look.class, binder)
+                                .set("name", shop.name().isBlank() ? sellerName : shop.name())
+                                .build(),
+                        merchant,
+                        SectionBuilder.initial(ShopRegion.class, binder)
+                                .set("country", law.country())
+                                .set("zone", law.zone())
+                                .set("currency", new ShopCurrency(shop.currency()).currency())
+                                .set("withdrawalDays", law.withdrawalDays())
+                                .build(),
+                        new LegalTexts(null, null),
+                        SectionBuilder.initial(DeliveryOffer.class, binder)
+                                .set("countries", fulfilment.countries())
+                                .set("zones", List.of())
+                                .build(),
+                        SectionBuilder.initial(PickupOffer.class, binder)
+                                .set(
+                                        "stores",
+                                        fulfilment.stores().stream().map(Store::store).toList())
+                                .set("removedStores", List.of())
+                                .build(),
+                        SectionBuilder.initial(Vat.class, binder).build(),
+                        SectionBuilder.initial(TimesToPay.class, binder).build(),
+                        SectionBuilder.initial(CustomerLimits.class, binder).build(),
+                        SectionBuilder.initial(AgeRule.class, binder).build(),
+                        SectionBuilder.initial(ShopLanguages.class, binder)
+                                .set(
+                                        "offered",
+                                        shop.languages().stream()
+                                                .map(InitialSettings::language)
+                                                .toList())
+                                .build(),
+                        SectionBuilder.initial(PaymentMethods.class, binder)
+                                .set(
+                                        "offered",
+                                        methods.offered().stream()
+                                                .distinct()
+                                                .map(OfferedMethod::toAll)
+                                                .toList())
+                                .set("account", methods.account())
+                                .build());
+        requireFulfilment(settings.pickup(), settings.delivery());
+        return settings;
+    }
+
+    private static void requireFulfilment(PickupOffer pickup, DeliveryOffer delivery) {
+        if (!pickup.offered() && !delivery.offered()) {
+            throw new InvalidSetting(
+                    "winemall.fulfilment",
+                    "needs pickup or delivery",
+                    "Offer one of them, so that orders can reach their customers");
+        }
+        if (pickup.offered() && pickup.stores().isEmpty()) {
+            throw new InvalidSetting(
+                    "winemall.fulfilment.stores",
+                    "has to name a store",
+                    "Add one, or set winemall.fulfilment.pickup to false");
+        }
     }
 
     private static Language language(String code) {
@@ -101,12 +133,6 @@ public final class InitialSettings {
         return binder.bindOrCreate(prefix, properties);
     }
 
-    private static void requireAtLeast(long least, long value, String property) {
-        if (value < least) {
-            throw new InvalidSetting(property, "is too small", "Set at least " + least);
-        }
-    }
-
     @ConfigurationProperties("winemall.shop")
     record Shop(
             @Nullable Boolean open,
@@ -115,36 +141,13 @@ public final class InitialSettings {
             @DefaultValue("Asia/Seoul") ZoneId zone,
             @DefaultValue("KRW") Currency currency,
             @DefaultValue("0") int withdrawalDays,
-            @Nullable BigDecimal vatPercent,
-            @DefaultValue("OFF") AdultsOnly adultCheck,
             @DefaultValue List<String> languages) {}
 
-    @ConfigurationProperties("winemall.fulfilment")
-    record Fulfilment(
-            @DefaultValue("false") boolean pickup,
-            @DefaultValue("true") boolean delivery,
-            @DefaultValue("14d") Duration collectWithin,
-            @DefaultValue List<Store> stores,
-            @DefaultValue("0") long deliveryCost,
-            @Nullable Long deliveryFreeFrom,
-            @DefaultValue List<String> countries) {
+    @ConfigurationProperties("winemall.merchant")
+    record Seller(@Nullable String name, @Nullable String email) {}
 
-        Fulfilment {
-            if (!pickup && !delivery) {
-                throw new InvalidSetting(
-                        "winemall.fulfilment",
-                        "needs pickup or delivery",
-                        "Offer one of them, so that orders can reach their customers");
-            }
-            if (pickup && stores.isEmpty()) {
-                throw new InvalidSetting(
-                        "winemall.fulfilment.stores",
-                        "has to name a store",
-                        "Add one, or set winemall.fulfilment.pickup to false");
-            }
-            requireAtLeast(0, deliveryCost, "winemall.fulfilment.delivery-cost");
-        }
-    }
+    @ConfigurationProperties("winemall.fulfilment")
+    record Fulfilment(@DefaultValue List<Store> stores, @DefaultValue List<String> countries) {}
 
     /// Each text is given by the codes of its languages.
     record Store(
@@ -174,17 +177,9 @@ public final class InitialSettings {
         }
     }
 
-    @ConfigurationProperties("winemall.orders")
-    record Times(
-            @DefaultValue("5m") Duration paymentWindow,
-            @DefaultValue("24h") Duration reservationWindow) {}
-
     @ConfigurationProperties("winemall.ways-to-pay")
     record Methods(
-            @DefaultValue("PROVIDER") List<PaymentMethod> offered,
-            @DefaultValue("3d") Duration atPickupWithin,
-            @DefaultValue("2d") Duration transferWithin,
-            @Nullable BankAccount account) {
+            @DefaultValue("PROVIDER") List<PaymentMethod> offered, @Nullable BankAccount account) {
 
         Methods {
             if (account != null) {
@@ -200,34 +195,6 @@ public final class InitialSettings {
                         "is needed for transfers",
                         "Give its bank, number and holder, or do not offer TRANSFER");
             }
-        }
-
-        PaymentMethods section() {
-            return new PaymentMethods(
-                    offered.stream().distinct().map(OfferedMethod::toAll).toList(),
-                    atPickupWithin,
-                    transferWithin,
-                    account);
-        }
-    }
-
-    @ConfigurationProperties("winemall.orders.unpaid")
-    record Unpaid(
-            @DefaultValue("24") int bottlesMax,
-            @DefaultValue("3") int lapsedOrdersMax,
-            @DefaultValue("1h") Duration pause) {
-
-        Unpaid {
-            requireAtLeast(0, bottlesMax, "winemall.orders.unpaid.bottles-max");
-            requireAtLeast(0, lapsedOrdersMax, "winemall.orders.unpaid.lapsed-orders-max");
-        }
-    }
-
-    @ConfigurationProperties("winemall.reservations")
-    record Reservations(@DefaultValue("12") int unitsMax) {
-
-        Reservations {
-            requireAtLeast(1, unitsMax, "winemall.reservations.units-max");
         }
     }
 }

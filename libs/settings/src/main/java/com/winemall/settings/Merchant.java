@@ -3,22 +3,23 @@ package com.winemall.settings;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.springframework.boot.context.properties.ConfigurationProperties;
 
 /// The seller, named on each page and in each mail. A new shop has none of these particulars.
 ///
 /// @param representative the person who represents the business
 /// @param businessNumber of the business registration
 /// @param mailOrderNumber of the report as a mail-order seller
-@ConfigurationProperties("winemall.merchant")
 public record Merchant(
         @Nullable String name,
-        @Nullable String representative,
-        @Nullable String address,
-        @Nullable String phone,
+        @Setting(max = "100", property = "winemall.merchant.representative")
+                @Nullable String representative,
+        @Setting(max = "300", property = "winemall.merchant.address") @Nullable String address,
+        @Setting(max = "40", property = "winemall.merchant.phone") @Nullable String phone,
         @Nullable String email,
-        @Nullable String businessNumber,
-        @Nullable String mailOrderNumber)
+        @Setting(max = "60", property = "winemall.merchant.business-number")
+                @Nullable String businessNumber,
+        @Setting(max = "60", property = "winemall.merchant.mail-order-number")
+                @Nullable String mailOrderNumber)
         implements Section {
 
     /// Returns the names of the particulars that this law demands and that are missing.

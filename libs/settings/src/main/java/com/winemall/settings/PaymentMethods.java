@@ -16,8 +16,20 @@ import org.jspecify.annotations.Nullable;
 @JsonRootName("WaysToPay")
 public record PaymentMethods(
         List<OfferedMethod> offered,
-        Duration atPickupWithin,
-        Duration transferWithin,
+        @Setting(
+                        initial = "3d",
+                        min = "1m",
+                        max = "14d",
+                        required = true,
+                        property = "winemall.ways-to-pay.at-pickup-within")
+                Duration atPickupWithin,
+        @Setting(
+                        initial = "2d",
+                        min = "1m",
+                        max = "14d",
+                        required = true,
+                        property = "winemall.ways-to-pay.transfer-within")
+                Duration transferWithin,
         @Nullable BankAccount account)
         implements Section {
 

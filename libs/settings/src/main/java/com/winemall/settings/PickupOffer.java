@@ -13,8 +13,15 @@ import java.util.stream.Stream;
 /// @param stores the first one is used where no other is chosen
 /// @param removedStores as they were at their removal, because earlier orders still name them
 public record PickupOffer(
-        boolean offered,
-        Duration collectWithin,
+        @Setting(initial = "false", required = true, property = "winemall.fulfilment.pickup")
+                boolean offered,
+        @Setting(
+                        initial = "14d",
+                        min = "1d",
+                        max = "90d",
+                        required = true,
+                        property = "winemall.fulfilment.collect-within")
+                Duration collectWithin,
         List<PickupStore> stores,
         List<PickupStore> removedStores)
         implements Section {

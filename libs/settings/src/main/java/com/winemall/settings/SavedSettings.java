@@ -1,44 +1,32 @@
 package com.winemall.settings;
 
-import static java.util.Objects.requireNonNullElse;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
-import org.jspecify.annotations.Nullable;
+/// Reads the document that order-service publishes. It is the JSON of [ShopSettings] with only the
+/// sections that the merchant has saved.
+public final class SavedSettings {
 
-/// The sections that the merchant has saved. Its JSON is the document that order-service publishes.
-/// A section that is null was never saved, so its initial value is still in force.
-public record SavedSettings(
-        long version,
-        @Nullable Opening opening,
-        @Nullable Look look,
-        @Nullable Merchant merchant,
-        @Nullable ShopRegion region,
-        @Nullable LegalTexts texts,
-        @Nullable DeliveryOffer delivery,
-        @Nullable PickupOffer pickup,
-        @Nullable Vat vat,
-        @Nullable TimesToPay timesToPay,
-        @Nullable CustomerLimits limits,
-        @Nullable AgeRule age,
-        @Nullable ShopLanguages languages,
-        @JsonProperty("waysToPay") @Nullable PaymentMethods paymentMethods) {
+    private static final JsonMapper JSON = JsonMapper.shared();
 
-    /// Returns the settings in force.
-    public ShopSettings over(ShopSettings initial) {
-        return new ShopSettings(
-                version,
-                requireNonNullElse(opening, initial.opening()),
-                requireNonNullElse(look, initial.look()),
-                requireNonNullElse(merchant, initial.merchant()),
-                requireNonNullElse(region, initial.region()),
-                requireNonNullElse(texts, initial.texts()),
-                requireNonNullElse(delivery, initial.delivery()),
-                requireNonNullElse(pickup, initial.pickup()),
-                requireNonNullElse(vat, initial.vat()),
-                requireNonNullElse(timesToPay, initial.timesToPay()),
-                requireNonNullElse(limits, initial.limits()),
-                requireNonNullElse(age, initial.age()),
-                requireNonNullElse(languages, initial.languages()),
-                requireNonNullElse(paymentMethods, initial.paymentMethods()));
+    private SavedSettings() {}
+
+    /// Returns the settings in force. A section that was never saved has its initial value, and so
+    /// has a field that was added after its section was saved. No value is checked against its
+    /// bounds.
+    ///
+    /// @throws tools.jackson.core.JacksonException if the text is not such a document
+    public static ShopSettings read(String document, ShopSettings initial) {
+        var saved = JSON.readValue(document, ObjectNode.class);
+        ObjectNode all = JSON.valueToTree(initial);
+        all.set("version", saved.required("version"));
+        saved.forEachEntry((name, value) -> {
+            if (value instanceof ObjectNode fields && all.get(name) instanceof ObjectNode section) {
+                section.setAll(fields);
+            } else if (!value.isNull()) {
+                all.set(name, value);
+            }
+        });
+        return JSON.treeToValue(all, ShopSettings.class);
     }
 }

@@ -1,6 +1,7 @@
 package com.winemall.settings;
 
-/// A part of the [ShopSettings] that is saved as a whole.
+/// A part of the [ShopSettings] that is saved as a whole. Each implementation is a record, which
+/// declares its single values with [Setting].
 public sealed interface Section
         permits Opening,
                 Look,

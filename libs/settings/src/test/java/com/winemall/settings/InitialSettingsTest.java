@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.winemall.contracts.Language;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
@@ -39,10 +40,10 @@ class InitialSettingsTest {
     void pick_up_or_delivery_is_required() {
         assertThatThrownBy(
                         () -> InitialSettings.of(Map.of("winemall.fulfilment.delivery", "false")))
-                .rootCause()
+                .isInstanceOf(InvalidSetting.class)
                 .hasMessageContaining("needs pickup or delivery");
         assertThatThrownBy(() -> InitialSettings.of(Map.of("winemall.fulfilment.pickup", "true")))
-                .rootCause()
+                .isInstanceOf(InvalidSetting.class)
                 .hasMessageContaining("winemall.fulfilment.stores");
     }
 
@@ -50,17 +51,59 @@ class InitialSettingsTest {
     void a_saved_section_replaces_its_initial_value_and_no_other() {
         var free = new DeliveryOffer(true, 0, null, List.of("FR"), List.of());
         var saved =
-                new SavedSettings(
-                        3, null, null, null, null, null, free, null, null, null, null, null, null,
-                        null);
+                """
+                {"version":3,"look":null,
+                 "delivery":{"offered":true,"cost":0,"freeFrom":null,"countries":["FR"],"zones":[]}}
+                """;
 
-        var settings = saved.over(FRENCH);
+        var settings = SavedSettings.read(saved, FRENCH);
 
         assertThat(settings.version()).isEqualTo(3);
         assertThat(settings)
                 .usingRecursiveComparison()
                 .ignoringFields("version")
                 .isEqualTo(FRENCH.with(free));
+    }
+
+    @Test
+    void a_setting_has_its_declared_value_unless_a_property_replaces_it() {
+        var settings = InitialSettings.of(Map.of("winemall.orders.unpaid.pause", "5s"));
+
+        assertThat(settings.limits())
+                .extracting(CustomerLimits::bottlesMax, CustomerLimits::pause)
+                .containsExactly(24, Duration.ofSeconds(5));
+    }
+
+    @Test
+    void a_property_below_the_least_number_stops_the_start() {
+        assertThatThrownBy(() -> InitialSettings.of(Map.of("winemall.reservations.units-max", "0")))
+                .isInstanceOf(InvalidSetting.class)
+                .hasMessage("winemall.reservations.units-max is too small");
+    }
+
+    @Test
+    void an_older_section_keeps_values_outside_the_bounds_and_gets_the_fields_that_it_lacks() {
+        var saved =
+                """
+                {"version":3,"limits":{"bottlesMax":200000,"pause":"PT1S","unknown":1}}
+                """;
+
+        assertThat(SavedSettings.read(saved, FRENCH).limits())
+                .extracting(
+                        CustomerLimits::bottlesMax,
+                        CustomerLimits::pause,
+                        CustomerLimits::reservedUnitsMax)
+                .containsExactly(200_000, Duration.ofSeconds(1), 12);
+    }
+
+    @Test
+    void a_value_that_the_merchant_has_cleared_does_not_return_to_its_property() {
+        var saved =
+                """
+                {"version":3,"merchant":{"phone":null}}
+                """;
+
+        assertThat(SavedSettings.read(saved, FRENCH).merchant().phone()).isNull();
     }
 
     @Test

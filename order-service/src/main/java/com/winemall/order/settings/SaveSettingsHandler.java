@@ -88,9 +88,10 @@ class SaveSettingsHandler {
     }
 
     /// Saves all of these sections, or none.
-    void handleAll(Caller editor, long basedOn, Map<SectionName, Section> sections) {
-        transaction.executeWithoutResult(_ ->
-                sections.forEach((name, section) -> save(editor, basedOn, name, _ -> section)));
+    void handleAll(
+            Caller editor, long basedOn, Map<SectionName, Function<ShopSettings, Section>> edits) {
+        transaction.executeWithoutResult(
+                _ -> edits.forEach((name, edit) -> save(editor, basedOn, name, edit)));
         readModel.refresh();
     }
 

@@ -20,8 +20,8 @@ import com.winemall.settings.CountryRules;
 import com.winemall.settings.LegalText;
 import com.winemall.settings.LegalTexts;
 import com.winemall.settings.Section;
+import com.winemall.settings.SectionBuilder;
 import com.winemall.settings.ShopSettings;
-import com.winemall.settings.Vat;
 import com.winemall.starter.database.dataloss.DataLosses;
 import com.winemall.starter.security.AccessRules;
 import com.winemall.starter.settings.SettingsReadModel;
@@ -41,12 +41,14 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
+import tools.jackson.databind.json.JsonMapper;
 
 /// The merchant's settings, for administrators. A change is in force on this instance when it is
 /// answered, and in the whole shop about two seconds later.
@@ -58,6 +60,7 @@ class SettingsController {
     private final SaveSettingsHandler saving;
     private final SettingsHistory history;
     private final SettingsRules rules;
+    private final JsonMapper json;
     private final Clock clock;
 
     SettingsController(
@@ -66,12 +69,14 @@ class SettingsController {
             SaveSettingsHandler saving,
             SettingsHistory history,
             SettingsRules rules,
+            JsonMapper json,
             Clock clock) {
         this.dataLosses = dataLosses;
         this.readModel = readModel;
         this.saving = saving;
         this.history = history;
         this.rules = rules;
+        this.json = json;
         this.clock = clock;
     }
 
@@ -118,7 +123,7 @@ class SettingsController {
     @ProblemCodes({"409 CHECKLIST_INCOMPLETE", "409 SELLER_INCOMPLETE", "409 SETTINGS_CHANGED"})
     @PutMapping("/api/settings/opening")
     SettingsView saveOpening(Caller caller, @Valid @RequestBody Edit<OpeningForm> edit) {
-        return save(caller, edit, SectionName.OPENING, edit.value().section());
+        return save(caller, edit, SectionName.OPENING, ShopSettings::opening);
     }
 
     @Operation(
@@ -132,7 +137,7 @@ class SettingsController {
     @ProblemCodes("409 SETTINGS_CHANGED")
     @PutMapping("/api/settings/look")
     SettingsView saveLook(Caller caller, @Valid @RequestBody Edit<LookForm> edit) {
-        return save(caller, edit, SectionName.LOOK, edit.value().section());
+        return save(caller, edit, SectionName.LOOK, ShopSettings::look);
     }
 
     @Operation(
@@ -143,7 +148,7 @@ class SettingsController {
     @ProblemCodes({"409 SELLER_INCOMPLETE", "409 SETTINGS_CHANGED"})
     @PutMapping("/api/settings/merchant")
     SettingsView saveMerchant(Caller caller, @Valid @RequestBody Edit<MerchantForm> edit) {
-        return save(caller, edit, SectionName.MERCHANT, edit.value().section());
+        return save(caller, edit, SectionName.MERCHANT, ShopSettings::merchant);
     }
 
     @Operation(
@@ -158,12 +163,18 @@ class SettingsController {
     @ProblemCodes({"409 REGION_FIXED", "409 SELLER_INCOMPLETE", "409 SETTINGS_CHANGED"})
     @PutMapping("/api/settings/region")
     SettingsView saveRegion(Caller caller, @Valid @RequestBody Edit<RegionForm> edit) {
-        Map<SectionName, Section> sections = new EnumMap<>(SectionName.class);
-        sections.put(SectionName.REGION, edit.value().section());
-        if (edit.value().vatPercent() != null) {
-            sections.put(SectionName.VAT, new Vat(edit.value().vatPercent()));
+        var form = edit.value();
+        Map<SectionName, Function<ShopSettings, Section>> edits = new EnumMap<>(SectionName.class);
+        edits.put(SectionName.REGION, now -> form.applyTo(now.region(), json));
+        if (form.vatPercent() != null) {
+            edits.put(
+                    SectionName.VAT,
+                    now ->
+                            SectionBuilder.from(now.vat())
+                                    .set("percent", form.vatPercent())
+                                    .build());
         }
-        saving.handleAll(caller, edit.basedOn(), sections);
+        saving.handleAll(caller, edit.basedOn(), edits);
         return find();
     }
 
@@ -179,7 +190,7 @@ class SettingsController {
     @ProblemCodes("409 SETTINGS_CHANGED")
     @PutMapping("/api/settings/languages")
     SettingsView saveLanguages(Caller caller, @Valid @RequestBody Edit<LanguagesForm> edit) {
-        return save(caller, edit, SectionName.LANGUAGES, edit.value().section());
+        return save(caller, edit, SectionName.LANGUAGES, ShopSettings::languages);
     }
 
     @Operation(
@@ -199,7 +210,7 @@ class SettingsController {
     @ProblemCodes("409 SETTINGS_CHANGED")
     @PutMapping("/api/settings/delivery")
     SettingsView saveDelivery(Caller caller, @Valid @RequestBody Edit<DeliveryForm> edit) {
-        return save(caller, edit, SectionName.DELIVERY, edit.value().section());
+        return save(caller, edit, SectionName.DELIVERY, ShopSettings::delivery);
     }
 
     @Operation(
@@ -217,12 +228,7 @@ class SettingsController {
     @ProblemCodes({"409 NO_WAY_TO_PAY", "409 SETTINGS_CHANGED", "409 STORE_IN_USE"})
     @PutMapping("/api/settings/pickup")
     SettingsView savePickup(Caller caller, @Valid @RequestBody Edit<PickupForm> edit) {
-        saving.handle(
-                caller,
-                edit.basedOn(),
-                SectionName.PICKUP,
-                now -> edit.value().after(now.pickup()));
-        return find();
+        return save(caller, edit, SectionName.PICKUP, ShopSettings::pickup);
     }
 
     @Operation(
@@ -233,7 +239,7 @@ class SettingsController {
     @ProblemCodes("409 SETTINGS_CHANGED")
     @PutMapping("/api/settings/vat")
     SettingsView saveVat(Caller caller, @Valid @RequestBody Edit<VatForm> edit) {
-        return save(caller, edit, SectionName.VAT, edit.value().section());
+        return save(caller, edit, SectionName.VAT, ShopSettings::vat);
     }
 
     @Operation(
@@ -244,7 +250,7 @@ class SettingsController {
     @ProblemCodes("409 SETTINGS_CHANGED")
     @PutMapping("/api/settings/times-to-pay")
     SettingsView saveTimesToPay(Caller caller, @Valid @RequestBody Edit<TimesToPayForm> edit) {
-        return save(caller, edit, SectionName.TIMES_TO_PAY, edit.value().section());
+        return save(caller, edit, SectionName.TIMES_TO_PAY, ShopSettings::timesToPay);
     }
 
     @Operation(
@@ -267,12 +273,7 @@ class SettingsController {
     })
     @PutMapping("/api/settings/ways-to-pay")
     SettingsView saveWaysToPay(Caller caller, @Valid @RequestBody Edit<WaysToPayForm> edit) {
-        saving.handle(
-                caller,
-                edit.basedOn(),
-                SectionName.WAYS_TO_PAY,
-                now -> edit.value().after(now.paymentMethods()));
-        return find();
+        return save(caller, edit, SectionName.WAYS_TO_PAY, ShopSettings::paymentMethods);
     }
 
     @Operation(
@@ -283,7 +284,7 @@ class SettingsController {
     @ProblemCodes("409 SETTINGS_CHANGED")
     @PutMapping("/api/settings/limits")
     SettingsView saveLimits(Caller caller, @Valid @RequestBody Edit<LimitsForm> edit) {
-        return save(caller, edit, SectionName.LIMITS, edit.value().section());
+        return save(caller, edit, SectionName.LIMITS, ShopSettings::limits);
     }
 
     @Operation(
@@ -294,7 +295,7 @@ class SettingsController {
     @ProblemCodes("409 SETTINGS_CHANGED")
     @PutMapping("/api/settings/age")
     SettingsView saveAge(Caller caller, @Valid @RequestBody Edit<AgeForm> edit) {
-        return save(caller, edit, SectionName.AGE, edit.value().section());
+        return save(caller, edit, SectionName.AGE, ShopSettings::age);
     }
 
     @Operation(
@@ -351,8 +352,16 @@ class SettingsController {
                                 CommonProblem.NOT_FOUND, "No such version was published"));
     }
 
-    private SettingsView save(Caller caller, Edit<?> edit, SectionName name, Section section) {
-        saving.handle(caller, edit.basedOn(), name, _ -> section);
+    private <S extends Section> SettingsView save(
+            Caller caller,
+            Edit<? extends SectionForm<S>> edit,
+            SectionName name,
+            Function<ShopSettings, S> section) {
+        saving.handle(
+                caller,
+                edit.basedOn(),
+                name,
+                now -> edit.value().applyTo(section.apply(now), json));
         return find();
     }
 

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.winemall.contracts.Language;
 import com.winemall.contracts.PaymentMethod;
 import com.winemall.order.orders.web.PaymentMethodForm;
-import com.winemall.settings.AdultsOnly;
 import com.winemall.settings.AgeRule;
 import com.winemall.settings.BankAccount;
 import com.winemall.settings.CustomerLimits;
@@ -17,6 +16,8 @@ import com.winemall.settings.Opening;
 import com.winemall.settings.PaymentMethods;
 import com.winemall.settings.PickupOffer;
 import com.winemall.settings.PickupOffer.PickupStore;
+import com.winemall.settings.SectionBuilder;
+import com.winemall.settings.Setting;
 import com.winemall.settings.ShopLanguages;
 import com.winemall.settings.ShopRegion;
 import com.winemall.settings.TimesToPay;
@@ -29,14 +30,12 @@ import jakarta.validation.constraints.DecimalMax;
 import jakarta.validation.constraints.DecimalMin;
 import jakarta.validation.constraints.Digits;
 import jakarta.validation.constraints.Email;
-import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Size;
 import java.math.BigDecimal;
-import java.time.Duration;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -47,31 +46,36 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
-/// The request bodies of the sections. Each method `section` throws a [ProblemException] for a
-/// value that its annotations cannot refuse.
+/// The request bodies of the sections. A setting with a single value is not listed here: each
+/// [SectionForm] takes it from the [Setting] in its section.
 final class SettingsForms {
 
     /// These texts also appear in the headers of mails.
     private static final String ONE_LINE = "[^\\x00-\\x1f]*";
 
     private static final String NOT_ONE_LINE = "must be one line";
-    static final long AMOUNT_MAX = 1_000_000_000;
-    private static final Duration MINUTE = Duration.ofMinutes(1);
-    private static final Duration WEEK = Duration.ofDays(7);
-    private static final Duration TWO_WEEKS = Duration.ofDays(14);
 
     private SettingsForms() {}
 
     /// @param basedOn the `version` of the settings that the editor has read
     record Edit<T>(@Min(0) long basedOn, @NotNull @Valid T value) {}
 
-    record OpeningForm(boolean open) {
+    record OpeningForm(@JsonAnySetter @Schema(hidden = true) Map<String, JsonNode> settings)
+            implements SectionForm<Opening> {}
 
-        Opening section() {
-            return new Opening(open);
-        }
-    }
+    record VatForm(@JsonAnySetter @Schema(hidden = true) Map<String, JsonNode> settings)
+            implements SectionForm<Vat> {}
+
+    record TimesToPayForm(@JsonAnySetter @Schema(hidden = true) Map<String, JsonNode> settings)
+            implements SectionForm<TimesToPay> {}
+
+    record LimitsForm(@JsonAnySetter @Schema(hidden = true) Map<String, JsonNode> settings)
+            implements SectionForm<CustomerLimits> {}
+
+    record AgeForm(@JsonAnySetter @Schema(hidden = true) Map<String, JsonNode> settings)
+            implements SectionForm<AgeRule> {}
 
     record LookForm(
             @NotBlank @Size(max = 60) @Pattern(regexp = ONE_LINE, message = NOT_ONE_LINE)
@@ -80,15 +84,17 @@ final class SettingsForms {
             @Nullable @Pattern(regexp = "#[0-9a-fA-F]{6}", message = "must be a colour: #7b1e3a")
                     String accent,
             @Nullable @Valid ShortText intro,
-            @Nullable @Size(max = 80) String picture) {
+            @Nullable @Size(max = 80) String picture,
+            @JsonAnySetter @Schema(hidden = true) Map<String, JsonNode> settings)
+            implements SectionForm<Look> {
 
-        Look section() {
-            return new Look(
-                    name.strip(),
-                    logo,
-                    accent == null ? null : accent.toLowerCase(Locale.ROOT),
-                    intro == null ? null : intro.text(),
-                    picture);
+        @Override
+        public void fill(SectionBuilder<Look> section, Look before) {
+            section.set("name", name.strip())
+                    .set("logo", logo)
+                    .set("accent", accent == null ? null : accent.toLowerCase(Locale.ROOT))
+                    .set("intro", intro == null ? null : intro.text())
+                    .set("picture", picture);
         }
     }
 
@@ -96,26 +102,13 @@ final class SettingsForms {
     record MerchantForm(
             @Nullable @Size(max = 100) @Pattern(regexp = ONE_LINE, message = NOT_ONE_LINE)
                     String name,
-            @Nullable @Size(max = 100) String representative,
-            @Nullable @Size(max = 300) String address,
-            @Nullable @Size(max = 40) String phone,
             @Nullable @Size(max = 254) @Email String email,
-            @Nullable @Size(max = 60) String businessNumber,
-            @Nullable @Size(max = 60) String mailOrderNumber) {
+            @JsonAnySetter @Schema(hidden = true) Map<String, JsonNode> settings)
+            implements SectionForm<Merchant> {
 
-        Merchant section() {
-            return new Merchant(
-                    unlessBlank(name),
-                    unlessBlank(representative),
-                    unlessBlank(address),
-                    unlessBlank(phone),
-                    unlessBlank(email),
-                    unlessBlank(businessNumber),
-                    unlessBlank(mailOrderNumber));
-        }
-
-        private static @Nullable String unlessBlank(@Nullable String text) {
-            return text == null || text.isBlank() ? null : text.strip();
+        @Override
+        public void fill(SectionBuilder<Merchant> section, Merchant before) {
+            section.set("name", unlessBlank(name)).set("email", unlessBlank(email));
         }
     }
 
@@ -126,11 +119,16 @@ final class SettingsForms {
             @NotNull String country,
             @NotNull String zone,
             @NotNull Currency currency,
-            @Min(1) @Max(365) int withdrawalDays,
-            @Nullable @DecimalMin("0") @DecimalMax("100") @Digits(integer = 3, fraction = 2)
-                    BigDecimal vatPercent) {
+            @Nullable
+                    @DecimalMin("0")
+                    @DecimalMax(Vat.PERCENT_MAX)
+                    @Digits(integer = 3, fraction = 2)
+                    BigDecimal vatPercent,
+            @JsonAnySetter @Schema(hidden = true) Map<String, JsonNode> settings)
+            implements SectionForm<ShopRegion> {
 
-        ShopRegion section() {
+        @Override
+        public void fill(SectionBuilder<ShopRegion> section, ShopRegion before) {
             // Browsers know no zones such as `UTC+9`.
             if (!ZoneId.getAvailableZoneIds().contains(zone) || zone.startsWith("SystemV/")) {
                 throw ProblemException.invalid("value.zone", "must be a time zone: Europe/Paris");
@@ -139,11 +137,9 @@ final class SettingsForms {
                 throw ProblemException.invalid(
                         "value.currency", "must be a currency that customers pay with");
             }
-            return new ShopRegion(
-                    requireCountry("value.country", country),
-                    ZoneId.of(zone),
-                    currency,
-                    withdrawalDays);
+            section.set("country", requireCountry("value.country", country))
+                    .set("zone", ZoneId.of(zone))
+                    .set("currency", currency);
         }
     }
 
@@ -180,33 +176,28 @@ final class SettingsForms {
     /// @param countries empty for all countries
     /// @param zones if there are any, they apply instead of `cost`, `freeFrom` and `countries`
     record DeliveryForm(
-            boolean offered,
-            @Min(0) @Max(AMOUNT_MAX) long cost,
-            @Nullable @Min(0) @Max(AMOUNT_MAX) Long freeFrom,
             @NotNull @Size(max = 250) List<@NotNull String> countries,
-            @Nullable @Size(max = 30) List<@NotNull @Valid ZoneForm> zones) {
+            @Nullable @Size(max = 30) List<@NotNull @Valid ZoneForm> zones,
+            @JsonAnySetter @Schema(hidden = true) Map<String, JsonNode> settings)
+            implements SectionForm<DeliveryOffer> {
 
-        DeliveryOffer section() {
+        @Override
+        public void fill(SectionBuilder<DeliveryOffer> section, DeliveryOffer before) {
             var known = countries.stream().map(it -> requireCountry("value.countries", it));
-            return new DeliveryOffer(
-                    offered,
-                    cost,
-                    freeFrom,
-                    known.distinct().sorted().toList(),
-                    zones == null ? List.of() : ZoneForm.zones(zones));
+            section.set("countries", known.distinct().sorted().toList())
+                    .set("zones", zones == null ? List.of() : ZoneForm.zones(zones));
         }
     }
 
     record PickupForm(
-            boolean offered,
-            @NotNull Duration collectWithin,
-            @NotNull @Size(max = 30) List<@NotNull @Valid StoreForm> stores) {
+            @NotNull @Size(max = 30) List<@NotNull @Valid StoreForm> stores,
+            @JsonAnySetter @Schema(hidden = true) Map<String, JsonNode> settings)
+            implements SectionForm<PickupOffer> {
 
-        PickupOffer after(PickupOffer before) {
-            requireWithin(
-                    "value.collectWithin", collectWithin, Duration.ofDays(1), Duration.ofDays(90));
+        @Override
+        public void fill(SectionBuilder<PickupOffer> section, PickupOffer before) {
             var next = stores.stream().map(StoreForm::store).toList();
-            return new PickupOffer(offered, collectWithin, next, before.storesMissingFrom(next));
+            section.set("stores", next).set("removedStores", before.storesMissingFrom(next));
         }
     }
 
@@ -225,44 +216,22 @@ final class SettingsForms {
         }
     }
 
-    record VatForm(
-            @NotNull @DecimalMin("0") @DecimalMax("100") @Digits(integer = 3, fraction = 2)
-                    BigDecimal percent) {
-
-        Vat section() {
-            return new Vat(percent);
-        }
-    }
-
-    record TimesToPayForm(@NotNull Duration paymentWindow, @NotNull Duration reservationWindow) {
-
-        TimesToPay section() {
-            requireWithin("value.paymentWindow", paymentWindow, MINUTE, WEEK);
-            requireWithin("value.reservationWindow", reservationWindow, MINUTE, WEEK);
-            return new TimesToPay(paymentWindow, reservationWindow);
-        }
-    }
-
     /// @param account absent to keep the earlier one
     record WaysToPayForm(
             @NotNull @Size(min = 1) List<@NotNull @Valid PaymentMethodForm> offered,
-            @NotNull Duration atPickupWithin,
-            @NotNull Duration transferWithin,
-            @Nullable @Valid BankAccountForm account) {
+            @Nullable @Valid BankAccountForm account,
+            @JsonAnySetter @Schema(hidden = true) Map<String, JsonNode> settings)
+            implements SectionForm<PaymentMethods> {
 
-        PaymentMethods after(PaymentMethods before) {
-            requireWithin("value.atPickupWithin", atPickupWithin, MINUTE, TWO_WEEKS);
-            requireWithin("value.transferWithin", transferWithin, MINUTE, TWO_WEEKS);
-            var next =
-                    new PaymentMethods(
-                            PaymentMethodForm.offered("value.offered", offered),
-                            atPickupWithin,
-                            transferWithin,
-                            account == null ? before.account() : account.account());
-            if (next.offers(PaymentMethod.TRANSFER) && next.account() == null) {
+        @Override
+        public void fill(SectionBuilder<PaymentMethods> section, PaymentMethods before) {
+            var methods = PaymentMethodForm.offered("value.offered", offered);
+            var next = account == null ? before.account() : account.account();
+            if (next == null
+                    && methods.stream().anyMatch(it -> it.method() == PaymentMethod.TRANSFER)) {
                 throw ProblemException.invalid("value.account", "is needed for transfers");
             }
-            return next;
+            section.set("offered", methods).set("account", next);
         }
     }
 
@@ -283,33 +252,18 @@ final class SettingsForms {
         }
     }
 
-    record LimitsForm(
-            @Min(0) @Max(100_000) int bottlesMax,
-            @Min(0) @Max(1_000) int lapsedOrdersMax,
-            @NotNull Duration pause,
-            @Min(1) @Max(100_000) int reservedUnitsMax) {
-
-        CustomerLimits section() {
-            requireWithin("value.pause", pause, MINUTE, WEEK);
-            return new CustomerLimits(bottlesMax, lapsedOrdersMax, pause, reservedUnitsMax);
-        }
-    }
-
-    record AgeForm(@NotNull AdultsOnly adultCheck) {
-
-        AgeRule section() {
-            return new AgeRule(adultCheck);
-        }
-    }
-
     /// @param offered the main language first
-    record LanguagesForm(@NotNull @Size(min = 1, max = 50) List<@NotNull Language> offered) {
+    record LanguagesForm(
+            @NotNull @Size(min = 1, max = 50) List<@NotNull Language> offered,
+            @JsonAnySetter @Schema(hidden = true) Map<String, JsonNode> settings)
+            implements SectionForm<ShopLanguages> {
 
-        ShopLanguages section() {
+        @Override
+        public void fill(SectionBuilder<ShopLanguages> section, ShopLanguages before) {
             if (!Languages.all().containsAll(offered)) {
                 throw ProblemException.invalid("value.offered", "must be among " + Languages.all());
             }
-            return new ShopLanguages(offered);
+            section.set("offered", offered);
         }
     }
 
@@ -326,10 +280,7 @@ final class SettingsForms {
         return code;
     }
 
-    private static void requireWithin(String field, Duration value, Duration least, Duration most) {
-        if (value.compareTo(least) < 0 || value.compareTo(most) > 0) {
-            throw ProblemException.invalid(
-                    field, "must be between %s and %s".formatted(least, most));
-        }
+    static @Nullable String unlessBlank(@Nullable String text) {
+        return text == null || text.isBlank() ? null : text.strip();
     }
 }

@@ -1,6 +1,7 @@
 package com.winemall.order.settings;
 
 import com.winemall.contracts.DeliveryPrice;
+import com.winemall.settings.DeliveryOffer;
 import com.winemall.settings.DeliveryZone;
 import com.winemall.settings.PostalCodeFormat;
 import com.winemall.settings.PostalCodeRange;
@@ -23,11 +24,11 @@ record ZoneForm(
         @NotNull @Size(max = 250) List<@NotNull String> countries,
         @NotNull @Size(max = 200) List<@NotNull @Size(max = 24) String> postalCodes,
         @NotNull @Size(min = 1, max = 12) List<@NotNull @Valid ZonePriceForm> prices,
-        @Nullable @Min(0) @Max(SettingsForms.AMOUNT_MAX) Long freeFrom) {
+        @Nullable @Min(0) @Max(DeliveryOffer.AMOUNT_MAX) Long freeFrom) {
 
     record ZonePriceForm(
             @Nullable @Min(1) @Max(10_000) Integer upTo,
-            @Min(0) @Max(SettingsForms.AMOUNT_MAX) long cost) {}
+            @Min(0) @Max(DeliveryOffer.AMOUNT_MAX) long cost) {}
 
     /// @throws ProblemException for a value that the annotations cannot refuse
     static List<DeliveryZone> zones(List<ZoneForm> forms) {

@@ -547,6 +547,14 @@ class SettingsIT {
                     languages    | {"offered":["fr","la"]}                                               | offered
                     ways-to-pay  | {"offered":[{"way":"TRANSFER"}],"atPickupWithin":"P2D","transferWithin":"P2D","account":{"bank":"B","number":"DE89 3704 0044 0532 0130 01","holder":"C"}} | account.number
                     vat          | {"percent":-1}                                                        | percent
+                    vat          | {"percent":5.555}                                                     | percent
+                    vat          | {}                                                                    | percent
+                    limits       | {"bottlesMax":"2","lapsedOrdersMax":0,"pause":"PT1H","reservedUnitsMax":1} | bottlesMax
+                    limits       | {"bottlesMax":2.5,"lapsedOrdersMax":0,"pause":"PT1H","reservedUnitsMax":1} | bottlesMax
+                    limits       | {"bottlesMax":2,"lapsedOrdersMax":1001,"pause":"PT1H","reservedUnitsMax":1} | lapsedOrdersMax
+                    limits       | {"bottlesMax":2,"lapsedOrdersMax":0,"pause":null,"reservedUnitsMax":1} | pause
+                    age          | {"adultCheck":"NEVER"}                                                | adultCheck
+                    merchant     | {"phone":"01234567890123456789012345678901234567890"}                 | phone
                     """)
     void an_unusable_value_is_named_and_changes_nothing(
             String section, String value, String field) {

@@ -16,7 +16,6 @@ import org.springframework.core.env.Environment;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.scheduling.annotation.Scheduled;
-import tools.jackson.databind.json.JsonMapper;
 
 /// Keeps the last published settings in the service's database and in memory, so the service needs
 /// neither their owner nor Kafka to work or to start. Only one instance receives a change, and all
@@ -45,7 +44,7 @@ public class SettingsReadModel extends LoadedAtStart implements CurrentSettings 
     ///
     /// @param document the JSON of [SavedSettings]
     public ShopSettings read(String document) {
-        return JsonMapper.shared().readValue(document, SavedSettings.class).over(initial);
+        return SavedSettings.read(document, initial);
     }
 
     /// Returns the stored document, which may be newer than the settings in force. It is empty
