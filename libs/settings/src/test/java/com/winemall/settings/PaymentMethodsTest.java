@@ -35,7 +35,7 @@ class PaymentMethodsTest {
                                     new BankAccount("Bank", "1", "Cellar")));
 
     @Test
-    void a_way_that_is_limited_to_a_group_is_offered_only_to_its_members() {
+    void a_method_that_is_limited_to_a_group_is_offered_only_to_its_members() {
         assertThat(SHOP.paymentMethodsFor(Set.of(), List.of(), true))
                 .containsExactly(PROVIDER, AT_PICKUP);
         assertThat(SHOP.paymentMethodsFor(MEMBER, List.of(), true))
@@ -43,7 +43,7 @@ class PaymentMethodsTest {
     }
 
     @Test
-    void a_way_that_cannot_work_is_not_offered() {
+    void a_method_that_cannot_work_is_not_offered() {
         var withoutPickup = SHOP.with(new PickupOffer(false, DAY, List.of(), List.of()));
 
         assertThat(withoutPickup.paymentMethodsFor(MEMBER, List.of(), false))
@@ -51,7 +51,7 @@ class PaymentMethodsTest {
     }
 
     @Test
-    void a_sale_narrows_the_ways_and_cannot_widen_them() {
+    void a_sale_narrows_the_methods_and_cannot_widen_them() {
         var sale =
                 List.of(
                         toAll(PROVIDER),
@@ -64,7 +64,7 @@ class PaymentMethodsTest {
     }
 
     @Test
-    void a_sale_whose_only_way_is_gone_has_those_of_the_shop() {
+    void a_sale_whose_only_method_is_gone_has_those_of_the_shop() {
         assertThat(SHOP.paymentMethodsFor(Set.of(), List.of(toAll(PROVIDER)), false))
                 .containsExactly(AT_PICKUP);
     }

@@ -137,7 +137,7 @@ class OfflinePaymentMailsTest {
     }
 
     @Test
-    void a_revised_request_names_no_account_for_other_ways_or_when_nothing_is_left_to_pay() {
+    void a_revised_request_names_no_account_for_other_methods_or_when_nothing_is_left_to_pay() {
         assertThat(
                         inEnglish(
                                 new OrderMail.PaymentRequestRevised(

@@ -62,7 +62,7 @@ class OfflinePaymentIT {
     }
 
     @BeforeEach
-    void offer_both_ways() {
+    void offer_both_methods() {
         save(
                 "ways-to-pay",
                 """
@@ -220,7 +220,7 @@ class OfflinePaymentIT {
 
     /// Version 1.0.0 has made such orders.
     @Test
-    void an_unconfirmed_customer_who_has_the_longer_hold_can_still_change_the_way() {
+    void an_unconfirmed_customer_who_has_the_longer_hold_can_still_change_the_method() {
         var order = shop.accepted();
         var dueAt = chosen(order, "AT_PICKUP", shop.customer).time("paymentDueAt");
         var unconfirmed = shop.customer.withToken(TestTokens.unconfirmed(shop.customer.id()));

@@ -65,7 +65,7 @@ class PaymentMethodsIT {
     }
 
     @Test
-    void a_shop_without_a_provider_needs_another_way_and_cannot_lose_it() {
+    void a_shop_without_a_provider_needs_another_method_and_cannot_lose_it() {
         provider.setUp(false);
         assertThat(gaps()).contains("WAYS_TO_PAY");
 
@@ -79,7 +79,7 @@ class PaymentMethodsIT {
     }
 
     @Test
-    void the_order_of_a_release_has_the_ways_of_that_release() {
+    void the_order_of_a_release_has_the_methods_of_that_release() {
         offer(ONLINE, AT_PICKUP, TRANSFER).expect(200);
         try (var merchant = new Merchant(shop.admin, jdbc)) {
             var event = merchant.opened(plan().quantity(1));
@@ -208,7 +208,7 @@ class PaymentMethodsIT {
     }
 
     @Test
-    void the_report_of_sales_has_a_row_for_each_way() {
+    void the_report_of_sales_has_a_row_for_each_method() {
         var order = awaitingTransfer();
         pay(order, Shop.TOTAL);
         change("payment set captured_at = '2011-06-10Z' where order_id", order);

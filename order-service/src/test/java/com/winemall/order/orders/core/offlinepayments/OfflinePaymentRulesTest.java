@@ -165,7 +165,7 @@ class OfflinePaymentRulesTest {
     }
 
     @Test
-    void a_way_is_not_chosen_for_more_than_the_total_that_was_shown() {
+    void a_method_is_not_chosen_for_more_than_the_total_that_was_shown() {
         var sent = StoredOrder.TO_ADDRESS;
 
         assertThat(choose(TRANSFER, null, TOTAL - 1))
@@ -662,7 +662,7 @@ class OfflinePaymentRulesTest {
     }
 
     @Test
-    void entries_need_a_chosen_way_and_are_limited() {
+    void entries_need_a_chosen_method_and_are_limited() {
         record(entry(Kind.RECEIVED, TOTAL), true).assertUnchanged();
         chosen(TRANSFER);
         for (int i = 0; i < OfflinePaymentRules.ENTRIES_MAX; i++) {
@@ -690,7 +690,7 @@ class OfflinePaymentRulesTest {
     }
 
     @Test
-    void the_counter_takes_no_money_before_a_way_is_chosen() {
+    void the_counter_takes_no_money_before_a_method_is_chosen() {
         assertThat(atCounter(CODE, TOTAL)).isEqualTo(new Outcome.NoOfflinePayment());
     }
 
