@@ -1620,7 +1620,7 @@ paths:
           description: WAITING
         default:
           $ref: "#/components/responses/Problem"
-      summary: "Claim a coupon, or a place in the queue for one"
+      summary: "Claim a coupon, or a place on the waitlist for one"
       tags:
       - Claim
       x-problem-codes:
@@ -1655,7 +1655,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
-      summary: Leave the queue of a campaign
+      summary: Leave the waitlist of a campaign
       tags:
       - Claim
       x-problem-codes:
@@ -2313,7 +2313,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: List a customer's coupons and places in their queues
+      summary: List a customer's coupons and places on their waitlists
       tags:
       - CustomerClaims
       x-roles:
@@ -4678,7 +4678,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
-      summary: Withdraw the customer's wish
+      summary: Withdraw the customer's allocation request
       tags:
       - Wish
       x-problem-codes:
@@ -4721,7 +4721,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Get the customer's wish
+      summary: Get the customer's allocation request
       tags:
       - Wish
       x-problem-codes:
@@ -8990,8 +8990,8 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: "Record sales at the counter, other differences, or a count of the\
-        \ stock"
+      summary: "Record sales at the point of sale, other differences, or a count of\
+        \ the stock"
       tags:
       - StockUpdate
       x-roles:

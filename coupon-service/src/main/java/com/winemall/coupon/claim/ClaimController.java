@@ -41,7 +41,7 @@ class ClaimController {
     }
 
     @Operation(
-            summary = "Claim a coupon, or a place in the queue for one",
+            summary = "Claim a coupon, or a place on the waitlist for one",
             description =
                     """
                     The answer is 201 with the outcome `ASSIGNED` and a `couponCode`, or 202 with
@@ -94,7 +94,7 @@ class ClaimController {
 
     /// Leaves the waitlist.
     @Operation(
-            summary = "Leave the queue of a campaign",
+            summary = "Leave the waitlist of a campaign",
             description =
                     """
                     A customer who has a coupon gives it back with `DELETE /api/coupons/{code}`

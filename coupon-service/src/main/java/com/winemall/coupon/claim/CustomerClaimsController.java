@@ -25,7 +25,7 @@ class CustomerClaimsController {
 
     /// Lists the customer's 20 newest claims.
     @Operation(
-            summary = "List a customer's coupons and places in their queues",
+            summary = "List a customer's coupons and places on their waitlists",
             description = "The coupons are listed without their codes.")
     @RolesAllowed("SUPPORT")
     @GetMapping("/api/customers/{id}/claims")

@@ -58,7 +58,8 @@ class StockUpdateController {
     }
 
     @Operation(
-            summary = "Record sales at the counter, other differences, or a count of the stock",
+            summary =
+                    "Record sales at the point of sale, other differences, or a count of the stock",
             description =
                     """
                     A point of sale reports up to 200 lines, as `docs/integrations.md` describes.

@@ -87,7 +87,7 @@ class AllocationRequestController {
     }
 
     @Operation(
-            summary = "Get the customer's wish",
+            summary = "Get the customer's allocation request",
             description =
                     """
                     `quantity` is the number of units that the customer asks for beyond
@@ -148,7 +148,7 @@ class AllocationRequestController {
     }
 
     @Operation(
-            summary = "Withdraw the customer's wish",
+            summary = "Withdraw the customer's allocation request",
             description =
                     """
                     A granted allocation request cannot be withdrawn. With several wines, the call
