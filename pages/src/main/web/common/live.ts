@@ -3,7 +3,7 @@ import type { Order } from "./api";
 import { observe } from "./clock";
 import { away, isLoggedIn, refreshIfExpired } from "./session";
 
-/** A change of one of the customer's orders, queue positions or coupons. */
+/** A change of one of the customer's orders, waitlist positions or coupons. */
 type Change = {
   type: "order" | "queue" | "coupon";
   id: string;

@@ -48,7 +48,9 @@ export function EventItems({ event, reload }: Props) {
       />
       {/* The key empties the forms, so that nothing that was typed for one wine changes another. */}
       <Fragment key={productId}>
-        {item.calledOff && !event.calledOff && <CancellationProgress of={id} productId={productId} />}
+        {item.calledOff && !event.calledOff && (
+          <CancellationProgress of={id} productId={productId} />
+        )}
         <Bottles event={event} item={item} reload={reload} />
         {item.status !== "SCHEDULED" && !ballot && (
           <>

@@ -35,8 +35,8 @@ export function AwaitingPayment({
   const text = messages.status.toPay;
   const seconds = useSecondsLeft(order.paymentDueAt);
   const [window] = useState(Math.max(USUAL_WINDOW, seconds));
-  // Orders from releases and queues had no checkout, so the customer chooses pick-up or delivery
-  // here.
+  // Orders from releases and backorders had no checkout, so the customer chooses pick-up or
+  // delivery here.
   const form = useRef<HTMLFormElement>(null);
   const { deliveryCost, fields, isDelivery } = useFulfilmentChoice(form, order, !order.fulfilment);
   const total = fields ? order.total - (order.deliveryCost ?? 0) + deliveryCost : order.total;

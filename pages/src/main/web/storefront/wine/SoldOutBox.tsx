@@ -17,7 +17,7 @@ import { Quantity } from "../Quantity";
 import { covers } from "../coupons";
 import { useAgeConfirmation } from "../useAgeConfirmation";
 
-/** Lets the customer join the queue for a sold-out wine, or ask for a restock notice. */
+/** Lets the customer place a backorder for a sold-out wine, or ask for a restock notice. */
 export function SoldOutBox({ wine }: { wine: Wine }) {
   const isMember = isLoggedIn();
   const notice = apiPath("/api/products/{id}/restock-subscription", { id: wine.id });

@@ -9,6 +9,7 @@ import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.Wi
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
@@ -16,13 +17,17 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
+import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.firstcome.pool.Lottery;
 import com.winemall.firstcome.pool.Wave;
 import com.winemall.order.orders.OrderBatches;
 import com.winemall.order.orders.Orders;
 import com.winemall.order.orders.core.Internal;
+import com.winemall.order.orders.core.OrderStatus;
+import com.winemall.order.orders.core.placement.OrderOrigin;
 import com.winemall.order.sales.SaleChanges;
 import com.winemall.order.sales.Sales;
+import com.winemall.order.sales.core.AllocationLogEntry;
 import com.winemall.settings.OfferedMethod;
 import com.winemall.test.ArchitectureRules;
 import com.winemall.tokens.Grade;
@@ -33,6 +38,13 @@ import org.springframework.modulith.core.ApplicationModules;
 class ArchitectureTest {
 
     private static final String CORE = "com.winemall.order.orders.core..";
+
+    private static final DescribedPredicate<JavaClass> HAVE_WIRE_NAMES =
+            JavaClass.Predicates.belongToAnyOf(
+                    OrderStatus.class,
+                    OrderOrigin.class,
+                    WhenOutOfStock.class,
+                    AllocationLogEntry.Action.class);
 
     @ArchTest static final ArchTests RULES = ArchTests.in(ArchitectureRules.class);
 
@@ -112,6 +124,17 @@ class ArchitectureTest {
                     .callMethodWhere(
                             target(owner(type(Sales.class)))
                                     .and(target(nameMatching("store|lock.*"))));
+
+    /// Some constants of these enums have another name in tables and on the wire, which only their
+    /// `toString` and `of` know.
+    @ArchTest
+    static final ArchRule RENAMED_CONSTANTS_ARE_MAPPED =
+            noClasses()
+                    .that(DescribedPredicate.not(HAVE_WIRE_NAMES))
+                    .should()
+                    .callMethodWhere(
+                            target(owner(HAVE_WIRE_NAMES))
+                                    .and(target(nameMatching("name|valueOf"))));
 
     /// A module uses only the modules that its `package-info` allows, and only their API.
     @Test

@@ -235,6 +235,8 @@ class OrderingIT {
 
         customer.awaitStatus(order, "RESERVED");
         assertThat(shop.get(order).number("position")).isEqualTo(3);
+        assertThat(customer.get("/api/orders?status=RESERVED").expect(200).text("/content/0/id"))
+                .isEqualTo(order.toString());
     }
 
     @Test

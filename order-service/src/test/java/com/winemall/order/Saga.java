@@ -26,7 +26,7 @@ import java.util.UUID;
 import java.util.function.Predicate;
 
 /// Plays the orchestrator: reads the events of orders from now on, and sends the outcomes that a
-/// test chooses. Their versions grow from queued to cancelled.
+/// test chooses. Their versions grow from backordered to cancelled.
 public final class Saga implements AutoCloseable {
 
     /// The service knows the customer of each order, and does not read the one in an outcome.

@@ -1,4 +1,4 @@
-/// product-service: products, their stock, holds and backorders.
+/// product-service: the catalogue and the inventory, with its holds and backorders.
 @NullMarked
 package com.winemall.product;
 

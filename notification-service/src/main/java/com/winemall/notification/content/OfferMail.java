@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Mails to a customer who is in a queue, or on the list of an allocation.
+/// Mails to a customer who has a backorder, or is on a waitlist or the list of an allocation.
 public sealed interface OfferMail extends MailContent {
 
     /// About a sale or a queue. Its mail names the wine, if there is one and its title is known.
@@ -53,7 +53,7 @@ public sealed interface OfferMail extends MailContent {
     record QueueClosed(String name, boolean forCoupon, @Nullable LocalizedText wine)
             implements AboutOffer {}
 
-    /// A customer in a campaign's queue got a coupon.
+    /// A customer on a campaign's waitlist got a coupon.
     ///
     /// @param validUntil exclusive
     record CouponArrived(String campaignName, CouponCode couponCode, Instant validUntil)

@@ -82,7 +82,7 @@ class Feeds implements OrderChangeListener, SmartLifecycle {
     }
 
     /// Closes the feeds. Each gateway then reconnects, gets the current orders, and tells its pages
-    /// to read their queue positions and coupons again, which this class cannot read.
+    /// to read their waitlist positions and coupons again, which this class cannot read.
     @Override
     public void resync() {
         open.forEach(Feed::close);

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param id of the order, the coupon campaign or the release
 /// @param reason why an order ended
-/// @param position in the queue, from 1
+/// @param position among the backorders or on the waitlist, from 1
 /// @param at time of the change
 /// @param order the whole order after a change, so that a page need not ask for it
 public record Frame(

@@ -1,5 +1,5 @@
-/// Limited sales: releases, which are first come, first served, allocations to the customers on a
-/// list, and ballots, which are drawn. The rules are in `core`, and
+/// Limited sales: releases, which are first come, first served and can have a waitlist, allocations
+/// to the customers on a list, and ballots, which are drawn. The rules are in `core`, and
 /// [com.winemall.order.sales.SaleChanges] applies them.
 @ApplicationModule(allowedDependencies = {"orders :: *", "orders", "live", "shop"})
 @NullMarked

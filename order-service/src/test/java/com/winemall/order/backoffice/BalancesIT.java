@@ -152,7 +152,7 @@ class BalancesIT {
     }
 
     @Test
-    void an_order_that_staff_end_at_its_customers_wish_pays_for_its_box_until_that_ends() {
+    void an_order_that_staff_end_at_its_customers_request_pays_for_its_box_until_that_ends() {
         var since = TestClock.now();
         var first = paidWithFreeDeliveryFrom(100_000);
         var added = shop.pay(addedTo(first));

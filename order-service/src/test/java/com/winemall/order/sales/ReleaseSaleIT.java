@@ -1518,7 +1518,7 @@ class ReleaseSaleIT {
                 .getFirst();
     }
 
-    /// The order that grants the customer's wish, after one that was refused.
+    /// The order that grants the customer's request, after one that was refused.
     private OrderPlaced granted(Client guest, @Nullable OrderId refused) {
         return saga.await(
                 OrderPlaced.class,

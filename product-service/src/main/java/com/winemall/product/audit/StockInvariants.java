@@ -202,7 +202,7 @@ class StockInvariants {
                 """
                 select s.product_id,
                        s.product_id || ': ' || s.waiting || ' counted, ' || count(h.order_id)
-                       || ' queued'
+                       || ' backordered'
                 from stock s
                 left join stock_hold h on h.product_id = s.product_id and h.state = 'WAITING'
                 where (:all or s.product_id = any(:ids::uuid[]))

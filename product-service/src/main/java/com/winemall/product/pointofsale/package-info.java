@@ -1,5 +1,5 @@
-/// Stock that a till or staff report in a call or a file, as differences or as a count (ADR 88).
-/// Begin with `UpdateStockHandler`.
+/// Stock that a point of sale (till) or staff report in a call or a file, as differences or as a
+/// count (ADR 88). Begin with `UpdateStockHandler`.
 @ApplicationModule(allowedDependencies = {"catalogue", "stock"})
 @NullMarked
 package com.winemall.product.pointofsale;

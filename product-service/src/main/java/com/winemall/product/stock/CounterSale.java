@@ -6,8 +6,9 @@ import com.winemall.product.stock.CounterSaleSources.FromSale;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Takes units that have already left the shop out of those on hand, beginning with the weakest
-/// claim (ADR 88). The caller writes the ledger, and fills the backorders.
+/// A sale at the point of sale. Takes units that have already left the shop out of those on hand,
+/// beginning with the weakest claim (ADR 88). The caller writes the ledger, and fills the
+/// backorders.
 final class CounterSale {
 
     private final Stock stock;

@@ -51,7 +51,7 @@ final class Reservations {
             holdAll(command, wanted);
         } else if (command.saleId() != null) {
             // Only the sale's allotment is too small, so nothing is reordered. The order does not
-            // join the product's backorder queue, because sales have queues of their own.
+            // join the product's backorder queue, because sales have waitlists of their own.
             refuse(command, wanted, CancelReason.STOCK_OUT);
         } else if (command.whenOutOfStock() == WhenOutOfStock.BACKORDER && wanted.size() == 1) {
             // A new backorder triggers a reorder only if no units are left for sale.

@@ -1,5 +1,5 @@
-/// Stock, holds and backorders: no unit is sold twice, unpaid orders release their units, and
-/// backorders are filled in order.
+/// The inventory, with its holds and backorders: no unit is sold twice, unpaid orders release their
+/// units, and backorders are filled in order.
 @ApplicationModule(allowedDependencies = {})
 @NullMarked
 package com.winemall.product.stock;

@@ -252,7 +252,7 @@ public sealed interface SaleNotice extends Message {
             SaleId saleId, CustomerId customerId, long ticket, String eventName, Instant at)
             implements SaleNotice {}
 
-    /// An allocation has ended without a unit for the customer's wish.
+    /// An allocation has ended without a unit for the customer's request.
     @WireName("WishNotGranted")
     record RequestNotGranted(
             SaleId saleId,

@@ -9,7 +9,7 @@ public class WaitlistGauge {
     WaitlistGauge(JdbcClient jdbc, PolledGauges gauges) {
         gauges.count(
                 "winemall.pool.waiting",
-                "people in the queues of all pools",
+                "people on the waitlists of all pools",
                 () ->
                         jdbc.sql("select count(*) from place where state = 'WAITING'")
                                 .query(Long.class)

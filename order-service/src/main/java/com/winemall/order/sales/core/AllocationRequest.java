@@ -7,7 +7,8 @@ import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// A customer of a release would like more units than the release allows.
+/// A customer's request for more units than a release allows. In an allocation, such a request is
+/// part of the [Share]. The HTTP API and the tables call it a wish.
 ///
 /// @param granted units that were granted; absent until then
 /// @param orderId of the granted units

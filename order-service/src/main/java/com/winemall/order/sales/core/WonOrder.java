@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// @param quantity in its line, which an ended order keeps
 /// @param writtenOff units that have left the order, and are not for sale again
 /// @param shopsFault units that have left it through no choice of the customer
-/// @param givenUp units that were refunded at the customer's wish
+/// @param givenUp units that were refunded at the customer's request
 /// @param unitsKept that product-service has not taken back from it
 public record WonOrder(
         OrderStatus status,

@@ -304,7 +304,7 @@ local function new_admission(arrival, own, line, units)
     reference = arrival.reference, bought = last and last.reference or '', request = arrival.request }
 end
 
--- Admits the person to the `granted` units, and to the queues of the lines `to_queue`.
+-- Admits the person to the `granted` units, and to the waitlists of the lines `to_waitlist`.
 local function give_places(arrival, own, granted, to_waitlist)
   local person, admissions = arrival.person, {}
   redis.call('SREM', UNTOLD, person)

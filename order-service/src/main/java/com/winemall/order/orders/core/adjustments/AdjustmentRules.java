@@ -280,7 +280,7 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
         return new Outcome.Adjusted(order, adjustment);
     }
 
-    /// An order that ends is refunded in full. Only if that is its customer's wish does it go on
+    /// An order that ends is refunded in full. Only if that is its customer's request does it go on
     /// paying the delivery that the rest of its box needs.
     private BillChange ending(LineSplit split, long rest, boolean isCustomersChoice) {
         var worth = without(split, List.of(), isCustomersChoice ? ReturnReason.CHANGED_MIND : null);

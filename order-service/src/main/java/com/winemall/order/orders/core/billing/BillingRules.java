@@ -32,7 +32,7 @@ public record BillingRules(Order order, OrderBatch batch) {
     }
 
     /// Is called before the order ends. It keeps its bill, and its last refund returns all its
-    /// money. Only its customer's wish can leave a part for the delivery of the rest of its box.
+    /// money. Only its customer's request can leave a part for the delivery of the rest of its box.
     public void orderEnds(boolean isCustomersChoice) {
         if (!order.status().isPaid()) {
             return;

@@ -274,7 +274,8 @@ class AmountOwedTest {
 
     @ParameterizedTest
     @CsvSource({"CHANGED_MIND, 57000", "DAMAGED, 60000"})
-    void staff_state_whose_wish_it_is_that_an_added_order_ends(ReturnReason reason, long refund) {
+    void staff_state_whose_request_it_is_that_an_added_order_ends(
+            ReturnReason reason, long refund) {
         buy(1, 60_000);
         var added = buy(1, 60_000);
         var wanted =
