@@ -22,7 +22,7 @@ import paths from "../paths.json";
 import { Section } from "../Section";
 import { text } from "../text";
 import { byLanguage } from "../textOf";
-import { translationFields } from "./fieldLabels";
+import { nextVintageOf } from "./nextVintage";
 import { changesOf, WineFields } from "./WineFields";
 import { titleOf } from "../../common/wineTexts";
 import { sizeOf } from "../../common/pictures";
@@ -36,25 +36,6 @@ export function NewWinePage() {
   if (id && original.data?.id !== id) return <main id="main" class="page" aria-busy="true" />;
   return <NewWine key={id} original={id ? original.data : undefined} />;
 }
-
-/**
- * Copies a wine as its next vintage. The SKU, the vintage's part of the LWIN, the tasting note and
- * the scores are left out, because they belong to one vintage. The form does not copy the photos
- * either.
- */
-const nextVintageOf = (wine: Wine): Wine => ({
-  ...wine,
-  vintage: wine.vintage && wine.vintage + 1,
-  sku: null,
-  tastingNote: null,
-  ...Object.fromEntries(translationFields("tastingNote").map((field) => [field, null])),
-  scores: [],
-  energyKj: null,
-  energyKcal: null,
-  carbohydrate: null,
-  sugars: null,
-  lwin: wine.lwin?.slice(0, 7) ?? null,
-});
 
 /** Shows the form beside a preview of the wine's card in the storefront. */
 function NewWine({ original }: { original: Wine | undefined }) {
