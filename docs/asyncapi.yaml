@@ -91,7 +91,7 @@ channels:
         topic: order.entries
   order.queues:
     address: order.queues
-    summary: "Places in the queues of sales, and on the lists of allocations."
+    summary: "Places on the waitlists of sales, and on the lists of allocations."
     description: "Key: customerId. From order-service to notification-service."
     messages:
       SaleCalledOff:
@@ -241,7 +241,7 @@ channels:
         topic: product.events
   product.replenishments:
     address: product.replenishments
-    summary: Requests to the factory that failed.
+    summary: Requests to the supplier that failed.
     description: "Key: productId. From product-service to product-service."
     messages:
       RequestReplenishment:
@@ -447,7 +447,7 @@ operations:
     action: receive
     channel:
       $ref: "#/channels/order.queues"
-    summary: "Sends e-mails about joining a queue, and about its end."
+    summary: "Sends e-mails about joining a waitlist, and about its end."
     tags:
       - name: notification-service
   order-service.send.order.settings:
@@ -646,7 +646,7 @@ operations:
     action: receive
     channel:
       $ref: "#/channels/coupon.events"
-    summary: "Sends e-mails about new coupons, and about joining a queue and its end."
+    summary: "Sends e-mails about new coupons, and about joining a waitlist and its end."
     tags:
       - name: notification-service
   order-service.receive.coupon.events:
@@ -714,7 +714,7 @@ operations:
     action: receive
     channel:
       $ref: "#/channels/user.events"
-    summary: "Cancels the orders of customers who left unless they can be sent, ends their places in queues, and keeps their contact while money is owed. Records when accounts were blocked."
+    summary: "Cancels the orders of customers who left unless they can be sent, ends their places on waitlists, and keeps their contact while money is owed. Records when accounts were blocked."
     tags:
       - name: order-service
     messages:
@@ -724,7 +724,7 @@ operations:
     action: receive
     channel:
       $ref: "#/channels/user.events"
-    summary: Ends the places in queues of customers who left.
+    summary: Ends the places on waitlists of customers who left.
     tags:
       - name: coupon-service
     messages:
@@ -794,11 +794,11 @@ components:
           reservationWindow:
             type: string
             format: duration
-            description: time to pay if the order was queued for stock
+            description: time to pay if the order was backordered
           waitUntil:
             type: string
             format: date-time
-            description: when the order leaves the queue without stock
+            description: when the order leaves the backorder queue without stock
           placedAt:
             type: string
             format: date-time
@@ -2839,7 +2839,7 @@ components:
             decidedAt: "2026-01-02T03:04:05.006007Z"
     SaleCalledOff:
       name: SaleCalledOff
-      description: The merchant called off a sale in which the customer took part or waited.
+      description: The merchant cancelled a sale in which the customer took part or waited.
       headers:
         type: object
         properties:
@@ -2905,7 +2905,7 @@ components:
               ko: 샤또 마고 2015
     QueueJoined:
       name: QueueJoined
-      description: The customer joined the queue.
+      description: The customer joined the waitlist.
       headers:
         type: object
         properties:
@@ -3739,7 +3739,7 @@ components:
             at: "2026-01-02T03:04:05.006007Z"
     WishNotGranted:
       name: WishNotGranted
-      description: An allocation has ended without a unit for the customer's wish.
+      description: An allocation has ended without a unit for the customer's request.
       headers:
         type: object
         properties:
@@ -3891,7 +3891,7 @@ components:
             title: CouponCode
             allOf:
               - $ref: "#/components/schemas/CouponCode"
-            description: the code in the order; without a discount if the coupon was no longer valid when the order left the queue
+            description: the code in the order; without a discount if the coupon was no longer valid when the order left the backorder queue
           subtotal:
             type: integer
             format: int64
@@ -4000,7 +4000,7 @@ components:
             won: true
     OrderAwaitingStock:
       name: OrderAwaitingStock
-      description: The order is queued for stock. Sent again when its position changes.
+      description: The order is backordered. Sent again when its position changes.
       headers:
         type: object
         properties:
@@ -4550,7 +4550,7 @@ components:
           unitsOfHeir:
             type: integer
             format: int32
-            description: "all that the heir has now, counted as in `StockAllotted`, if the command named one"
+            description: "all that the target release has now, counted as in `StockAllotted`, if the command named one"
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -4611,7 +4611,7 @@ components:
             heldUntil: "2026-01-02T03:30:00Z"
     HoldNotExtended:
       name: HoldNotExtended
-      description: "Other orders are queued for one of the products, or the hold has ended."
+      description: "There are backorders for one of the products, or the hold has ended."
       headers:
         type: object
         properties:
@@ -4771,11 +4771,11 @@ components:
           holdForWhenServed:
             type: string
             format: duration
-            description: duration of the hold if the order is queued first
+            description: duration of the hold once a backorder is filled
           waitUntil:
             type: string
             format: date-time
-            description: when the order leaves the queue without stock
+            description: when the order leaves the backorder queue without stock
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -5272,7 +5272,7 @@ components:
             title: SaleId
             allOf:
               - $ref: "#/components/schemas/SaleId"
-            description: "another sale that gets them instead, if it is planned or open with this product"
+            description: "the target release, which gets them instead if it is planned or open with this product"
           writtenOff:
             type: integer
             format: int32
@@ -5301,7 +5301,7 @@ components:
             writtenOff: 2
     ExtendHold:
       name: ExtendHold
-      description: "Hold an order's units for longer, unless other orders are queued for one of its products."
+      description: "Hold an order's units for longer, unless there are backorders for one of its products."
       headers:
         type: object
         properties:
@@ -5333,7 +5333,7 @@ components:
             description: when the hold is to expire; one that expires later stays as it is
           despiteQueue:
             type: boolean
-            description: "whether the shop has granted the time, so that a queue does not matter"
+            description: "whether the shop has granted the time, so that backorders do not matter"
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -5449,7 +5449,7 @@ components:
             at: "2026-01-02T03:04:05.006007Z"
     StockReplenished:
       name: StockReplenished
-      description: "The product is for sale again, after its queue was served."
+      description: "The product is for sale again, after its backorders were filled."
       headers:
         type: object
         properties:
@@ -5508,7 +5508,7 @@ components:
             at: "2026-01-02T03:04:05.006007Z"
     ReplenishmentFailed:
       name: ReplenishmentFailed
-      description: The factory did not accept the request after all attempts. The stock manager has to act.
+      description: The supplier did not accept the request after all attempts. The stock manager has to act.
       headers:
         type: object
         properties:
@@ -5710,7 +5710,7 @@ components:
             at: "2026-01-02T03:04:05.006007Z"
     RequestReplenishment:
       name: RequestReplenishment
-      description: Order more units from the factory.
+      description: Order more units from the supplier.
       headers:
         type: object
         properties:
@@ -5878,7 +5878,7 @@ components:
             couponCode: K7QW-3MXP-9TRE
     CouponAssigned:
       name: CouponAssigned
-      description: "A member received a coupon, at once or after waiting in the queue."
+      description: "A member received a coupon, at once or after waiting on the waitlist."
       headers:
         type: object
         properties:
@@ -5938,7 +5938,7 @@ components:
             at: "2026-01-02T03:04:05.006007Z"
     CouponQueued:
       name: CouponQueued
-      description: A member is in the queue for a coupon.
+      description: A member is on the waitlist for a coupon.
       headers:
         type: object
         properties:
@@ -5969,7 +5969,7 @@ components:
             description: from 1
           campaignName:
             type: string
-            description: "only when the member has just joined, not when the queue has moved"
+            description: "only when the member has just joined, not when the waitlist has moved"
           at:
             type: string
             format: date-time
@@ -5998,7 +5998,7 @@ components:
             at: "2026-01-02T03:04:05.006007Z"
     CouponQueueLeft:
       name: CouponQueueLeft
-      description: A member has left the queue without a coupon.
+      description: A member has left the waitlist without a coupon.
       headers:
         type: object
         properties:
@@ -6078,7 +6078,7 @@ components:
               $ref: "#/components/schemas/PricedLine"
           fromQueue:
             type: boolean
-            description: whether the order was queued for stock
+            description: whether the order was backordered
           heldUntil:
             type: string
             format: date-time
@@ -6183,7 +6183,7 @@ components:
                 available: 1
     StockAwaited:
       name: StockAwaited
-      description: "The order is queued for stock. Sent again when its position changes, and followed by `StockReserved` or `StockRejected` with the same command id."
+      description: "The order is backordered. Sent again when its position changes, and followed by `StockReserved` or `StockRejected` with the same command id."
       headers:
         type: object
         properties:
@@ -7492,7 +7492,7 @@ components:
         quantity:
           type: integer
           format: int32
-          description: "0 if the customer can only wish for some"
+          description: "0 if the customer can only request some"
         price:
           type: integer
           format: int64
@@ -7669,7 +7669,7 @@ components:
       title: ReplenishmentId
       type: string
       format: uuid
-      description: Identifies a request to the factory.
+      description: Identifies a request to the supplier.
     ReturnReason:
       title: ReturnReason
       type: string
@@ -7753,4 +7753,4 @@ components:
       enum:
         - CANCEL
         - RESERVE
-      description: "What happens to the order if the wine is out of stock: cancel it, or add it to the queue."
+      description: "What happens to the order if the wine is out of stock: it is cancelled, or becomes a backorder."
