@@ -6,12 +6,10 @@ import org.springframework.core.convert.ConversionService;
 import org.springframework.core.convert.converter.Converter;
 import org.springframework.core.convert.converter.ConverterFactory;
 import org.springframework.core.convert.support.DefaultConversionService;
-import org.springframework.stereotype.Component;
 
 /// Lets Spring read an enum by its `toString()`, which is its name in the HTTP API and in tables.
 /// Spring itself compares `name()`, and so would not read `RESERVED` as `OrderStatus.BACKORDERED`.
-/// Spring MVC finds this bean by itself; a row mapper has to be given [#CONVERSIONS].
-@Component
+/// Spring MVC has this converter; a row mapper has to be given [#CONVERSIONS].
 public final class WireNames implements ConverterFactory<String, Enum<?>> {
 
     public static final ConversionService CONVERSIONS = conversions();

@@ -33,7 +33,7 @@ public record WorkbookTexts(Language language) {
     }
 
     public String of(OrderStatus value) {
-        return of("status." + value.name());
+        return of("status." + value);
     }
 
     public String of(CancelReason value) {
