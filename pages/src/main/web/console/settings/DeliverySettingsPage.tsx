@@ -21,11 +21,11 @@ export const DeliverySettingsPage = () => (
         <SettingsForm
           latest={latest}
           section="DELIVERY"
-          valueOf={(fields) => deliveryOf(fields, latest.view.settings.delivery)}
+          partsOf={(fields) => deliveryOf(fields, latest.view.settings.delivery)}
         >
           {({ delivery }) => <DeliveryFields delivery={delivery} all={latest.view.countries} />}
         </SettingsForm>
-        <SettingsForm latest={latest} section="PICKUP" valueOf={pickupOf}>
+        <SettingsForm latest={latest} section="PICKUP" partsOf={pickupOf}>
           {({ pickup }) => <PickupFields pickup={pickup} />}
         </SettingsForm>
       </>

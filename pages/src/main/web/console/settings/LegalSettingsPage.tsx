@@ -18,7 +18,7 @@ export const LegalSettingsPage = () => (
           section={kind === "terms" ? "TERMS" : "PRIVACY"}
           span={12}
           button={words.publish}
-          valueOf={(fields) => textOf(fields, "text")!}
+          partsOf={(fields) => textOf(fields, "text")!}
         >
           {({ texts }) => <Wording kind={kind} published={texts[kind]} />}
         </SettingsForm>

@@ -15,7 +15,7 @@ export const OrderSettingsPage = () => (
         <SettingsForm
           latest={latest}
           section="WAYS_TO_PAY"
-          valueOf={(fields) => shopMethodsOf(fields, latest.view.settings.waysToPay)}
+          partsOf={(fields) => shopMethodsOf(fields, latest.view.settings.waysToPay)}
         >
           {(settings) => <ShopMethodFields of={settings} />}
         </SettingsForm>
@@ -36,7 +36,7 @@ export const OrderSettingsPage = () => (
         <SettingsForm
           latest={latest}
           section="AGE"
-          valueOf={({ adultCheck }) => ({ adultCheck: adultCheck as Api["AgeForm"]["adultCheck"] })}
+          partsOf={({ adultCheck }) => ({ adultCheck: adultCheck as Api["AgeForm"]["adultCheck"] })}
         >
           {({ age }) => (
             <fieldset class="stack">

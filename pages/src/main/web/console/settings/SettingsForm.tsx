@@ -62,7 +62,7 @@ type Props<S extends SectionName> = {
   span?: number;
   button?: string;
   /** Makes the parts of the section's value that are more than one input, such as lists. */
-  valueOf?: (fields: Fields) => Partial<Values[S]>;
+  partsOf?: (fields: Fields) => Partial<Values[S]>;
   onSaved?: (saved: Settings) => Promise<void>;
   children: (settings: Settings) => ComponentChildren;
 };
@@ -73,7 +73,7 @@ type Props<S extends SectionName> = {
  * a later change.
  */
 export function SettingsForm<S extends SectionName>(props: Props<S>) {
-  const { latest, section, span = 6, button = words.save, valueOf, onSaved, children } = props;
+  const { latest, section, span = 6, button = words.save, partsOf, onSaved, children } = props;
   const { isBusy, problem, run } = useAction();
   const [edited, setEdited] = useState<View>();
   const [isSaved, setSaved] = useState(false);
@@ -91,7 +91,7 @@ export function SettingsForm<S extends SectionName>(props: Props<S>) {
     const typed = typedSettings(section, event.currentTarget as HTMLFormElement);
     const body = {
       basedOn: shown.settings.version,
-      value: { ...valueOf?.(fields), ...typed },
+      value: { ...partsOf?.(fields), ...typed },
     } as Edit<SectionName>;
     const path = PATHS[section as SectionName];
     edit();

@@ -29,14 +29,14 @@ export const ShopSettingsPage = () => (
   <SettingsBoard title={text.areas.settings}>
     {(latest) => (
       <>
-        <SettingsForm latest={latest} section="LOOK" span={12} valueOf={lookOf}>
+        <SettingsForm latest={latest} section="LOOK" span={12} partsOf={lookOf}>
           {({ look }) => <LookFields look={look} />}
         </SettingsForm>
         <SettingsForm
           latest={latest}
           section="REGION"
           also="VAT"
-          valueOf={(fields) => ({ ...latest.view.settings.region, ...fields })}
+          partsOf={(fields) => ({ ...latest.view.settings.region, ...fields })}
           onSaved={reloadIfOutdated}
         >
           {(settings) => <RegionFields saved={settings} view={latest.view} />}
@@ -49,7 +49,7 @@ export const ShopSettingsPage = () => (
         <SettingsForm
           latest={latest}
           section="LANGUAGES"
-          valueOf={languagesOf}
+          partsOf={languagesOf}
           onSaved={reloadIfOutdated}
         >
           {({ languages }) => <LanguageFields chosen={languages.offered} />}
