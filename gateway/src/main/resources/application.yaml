@@ -98,7 +98,7 @@ management:
     exemplars.include: none
   # Clients do not decide which requests are recorded, whatever their traceparent says.
   opentelemetry.tracing.sampler: trace-id-ratio
-  # See TracedRequests.
+  # See RequestTracing.
   observations.enable.http.server.requests: false
   metrics:
     tags.service: ${spring.application.name}

@@ -67,7 +67,7 @@ class PaymentSettlement implements CommitOwner {
 
     private Optional<Order> apply(OrderBatch batch, Payment asked, Answer answer) {
         var locked = batch.get(asked.orderId());
-        if (!locked.payment().settle(asked, answer)) {
+        if (!locked.payment().applyAnswer(asked, answer)) {
             log.atInfo()
                     .addKeyValue("orderId", asked.orderId())
                     .addKeyValue("answer", answer)

@@ -1,5 +1,6 @@
 /// Stock that a point of sale (till) or staff report in a call or a file, as differences or as a
-/// count (ADR 88). Begin with `UpdateStockHandler`.
+/// count (ADR 88). Begin with `UpdateStockHandler`. `SellAtCounterHandler` of the module `stock`
+/// decides whose bottles such a sale takes.
 @ApplicationModule(allowedDependencies = {"catalogue", "stock"})
 @NullMarked
 package com.winemall.product.pointofsale;

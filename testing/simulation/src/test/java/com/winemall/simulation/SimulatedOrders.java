@@ -308,7 +308,9 @@ final class SimulatedOrders implements SimulatedService {
                                     () -> calls.once(this::now));
                     var answer = step.apply(steps, payment);
                     network.act(() ->
-                            change(payment.orderId(), it -> it.payment().settle(payment, answer)));
+                            change(
+                                    payment.orderId(),
+                                    it -> it.payment().applyAnswer(payment, answer)));
                 });
     }
 

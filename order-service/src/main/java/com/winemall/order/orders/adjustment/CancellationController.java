@@ -162,7 +162,7 @@ class CancellationController {
     record Cancellation(
             @Nullable @Size(max = 500) String reason,
             @Nullable @Size(max = 500) String message,
-            @Nullable @Size(min = 1, max = RequestedLine.LINES_MAX)
+            @Nullable @Size(min = 1, max = Order.LINES_MAX)
                     List<@NotNull @Valid RequestedLine> lines)
             implements StrictBody {
 

@@ -81,7 +81,7 @@ class QuoteController {
     /// @param besideWithdrawals for staff, as in a refund
     /// @param returnReason why the bottles would be given back
     record NewQuote(
-            @NotNull @Size(min = 1, max = RequestedLine.LINES_MAX)
+            @NotNull @Size(min = 1, max = Order.LINES_MAX)
                     List<@NotNull @Valid RequestedLine> lines,
             @Nullable Boolean besideWithdrawals,
             @Nullable ReturnReason returnReason)

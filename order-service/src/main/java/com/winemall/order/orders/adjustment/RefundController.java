@@ -6,6 +6,7 @@ import com.winemall.contracts.ReturnReason;
 import com.winemall.order.orders.OrderBatches;
 import com.winemall.order.orders.Orders;
 import com.winemall.order.orders.Refunds;
+import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.adjustments.AdjustOrder;
 import com.winemall.order.orders.core.adjustments.AdjustOrder.AmountFor;
 import com.winemall.order.orders.core.adjustments.AdjustOrder.Outcome;
@@ -211,7 +212,7 @@ class RefundController {
     /// @param returnReason for all lines; without it, bottles that are given back have the
     ///   customer's reason, and others are the shop's fault
     record NewRefund(
-            @Nullable @Size(min = 1, max = RequestedLine.LINES_MAX)
+            @Nullable @Size(min = 1, max = Order.LINES_MAX)
                     List<@NotNull @Valid RequestedLine> lines,
             @Nullable @Min(1) Long amount,
             @NotBlank @Size(max = 500) String reason,

@@ -133,7 +133,7 @@ class ReplacementController {
     }
 
     record NewReplacement(
-            @NotNull @Size(min = 1, max = RequestedLine.LINES_MAX)
+            @NotNull @Size(min = 1, max = Order.LINES_MAX)
                     List<@NotNull @Valid RequestedLine> lines)
             implements StrictBody {}
 }

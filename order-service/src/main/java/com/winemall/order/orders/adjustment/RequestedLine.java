@@ -14,7 +14,6 @@ record RequestedLine(
         @NotNull UUID productId, @Min(1) @Max(RequestedLine.QUANTITY_MAX) int quantity) {
 
     static final int QUANTITY_MAX = 999;
-    static final int LINES_MAX = 20;
 
     static List<OrderLine> toOrderLines(@Nullable List<RequestedLine> lines) {
         return lines == null

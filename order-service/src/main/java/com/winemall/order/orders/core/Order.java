@@ -31,6 +31,9 @@ import org.jspecify.annotations.Nullable;
 /// rest by subject, and [OrderRevision] has its version.
 public final class Order {
 
+    /// The largest number of lines that a request may give for an order.
+    public static final int LINES_MAX = 20;
+
     private final Placement placement;
     private final OrderState state;
     private final OrderStatus statusBefore;

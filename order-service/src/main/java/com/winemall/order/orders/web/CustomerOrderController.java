@@ -102,7 +102,7 @@ class CustomerOrderController {
             HttpServletRequest request,
             @PathVariable UUID id,
             @Valid @RequestBody NewOrder body) {
-        body.requireOneLineToReserve();
+        body.requireOneLineToBackorder();
         if (body.confirmedAge() != null) {
             throw ProblemException.invalid(
                     "confirmedAge", "must be absent: the customer confirms the age when paying");

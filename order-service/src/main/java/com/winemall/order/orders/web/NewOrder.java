@@ -2,6 +2,7 @@ package com.winemall.order.orders.web;
 
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.WhenOutOfStock;
+import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.billing.LineItem;
 import com.winemall.starter.web.ProblemException;
 import jakarta.validation.Valid;
@@ -19,14 +20,13 @@ import org.jspecify.annotations.Nullable;
 /// @param termsVersion of the merchant's terms that the customer was shown; by default those in
 ///   force
 record NewOrder(
-        @NotNull @Size(min = 1, max = NewOrder.LINES_MAX) List<@NotNull @Valid Line> lines,
+        @NotNull @Size(min = 1, max = Order.LINES_MAX) List<@NotNull @Valid Line> lines,
         @Nullable @Size(min = 1, max = 64) String couponCode,
         @Nullable WhenOutOfStock whenOutOfStock,
         @Nullable @Valid NewFulfilment fulfilment,
         @Nullable @Size(min = 1, max = 40) String termsVersion,
         @Nullable @Min(18) @Max(25) Integer confirmedAge) {
 
-    static final int LINES_MAX = 20;
     static final int QUANTITY_MAX = 999;
 
     /// @param shownPrice in minor units, of one unit, as the customer has seen it
@@ -40,7 +40,7 @@ record NewOrder(
         }
     }
 
-    void requireOneLineToReserve() {
+    void requireOneLineToBackorder() {
         if (whenOutOfStock == WhenOutOfStock.BACKORDER && lines.size() != 1) {
             throw ProblemException.invalid(
                     "lines", "must be exactly one with whenOutOfStock RESERVE");

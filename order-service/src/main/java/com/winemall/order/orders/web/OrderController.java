@@ -113,7 +113,7 @@ class OrderController {
             @RequestHeader(name = "Prefer", required = false) @Nullable String prefer,
             @Valid @RequestBody NewOrder body) {
         opening.requireOpenFor(caller);
-        body.requireOneLineToReserve();
+        body.requireOneLineToBackorder();
         if (body.whenOutOfStock() == WhenOutOfStock.BACKORDER) {
             caller.requireConfirmedEmail();
         }

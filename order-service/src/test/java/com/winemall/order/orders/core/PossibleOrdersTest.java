@@ -194,8 +194,8 @@ class PossibleOrdersTest {
                         .<Consumer<LockedOrder>>map(outcome -> locked -> locked.apply(outcome))
                         .toList());
         answers(it.payment)
-                .forEach(
-                        answer -> steps.add(locked -> locked.payment().settle(it.payment, answer)));
+                .forEach(answer ->
+                        steps.add(locked -> locked.payment().applyAnswer(it.payment, answer)));
         var refund = lastRefund(it);
         if (refund != null && refund.state() == RefundState.REQUESTED) {
             steps.add(locked -> locked.refunds().answered(refund, new PaymentProvider.Refunded()));

@@ -319,7 +319,7 @@ public final class StoredOrder {
     }
 
     public StoredOrder answered(Answer answer) {
-        return then(it -> it.payment().settle(payment, answer));
+        return then(it -> it.payment().applyAnswer(payment, answer));
     }
 
     public StoredOrder accepted() {

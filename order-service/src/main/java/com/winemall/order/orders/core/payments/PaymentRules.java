@@ -183,7 +183,7 @@ public record PaymentRules(Order order, OrderBatch batch) {
     /// @param asked the payment as it was when the provider was called
     /// @return false if the payment's status or attempt has changed since; the answer is then
     ///   ignored
-    public boolean settle(Payment asked, Answer answer) {
+    public boolean applyAnswer(Payment asked, Answer answer) {
         var payment = Objects.requireNonNull(batch.payments.find(order));
         if (!payment.isSameAttemptAs(asked)) {
             return false;
@@ -396,7 +396,7 @@ public record PaymentRules(Order order, OrderBatch batch) {
     private void call(Payment leased) {
         batch.payments.put(leased);
         if (leased.isOffline()) {
-            settle(
+            applyAnswer(
                     leased,
                     leased.status() == PaymentStatus.CAPTURING
                             ? new Captured()

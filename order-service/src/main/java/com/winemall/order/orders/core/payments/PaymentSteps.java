@@ -27,8 +27,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Makes the calls to the provider for each step of a payment. They are made outside any
-/// transaction, and [PaymentRules#settle] applies their answer. The provider recognises a repeated
-/// call by its key.
+/// transaction, and [PaymentRules#applyAnswer] applies their answer. The provider recognises a
+/// repeated call by its key.
 public record PaymentSteps(
         PaymentProvider provider, Attempts payments, PaymentMode mode, InstantSource clock) {
 

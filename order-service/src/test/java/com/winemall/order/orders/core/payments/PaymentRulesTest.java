@@ -224,12 +224,13 @@ class PaymentRulesTest {
         it.answered(new Declined("no")).paying();
 
         boolean isApplied =
-                it.change(locked -> locked.payment().settle(first, new Authorized("pay_1")));
+                it.change(locked -> locked.payment().applyAnswer(first, new Authorized("pay_1")));
 
         assertThat(isApplied).isFalse();
         it.assertUnchanged();
         it.then(locked ->
-                assertThat(locked.payment().settle(it.payment, new Authorized(null))).isTrue());
+                assertThat(locked.payment().applyAnswer(it.payment, new Authorized(null)))
+                        .isTrue());
     }
 
     @Test
