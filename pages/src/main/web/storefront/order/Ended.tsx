@@ -29,9 +29,10 @@ export function Ended({ order, entries, refunds }: EndedProps) {
       : text.reasons[order.reason ?? "OPERATOR"];
   const codes = entries.map(({ code }) => code);
   // A refund in any state other than REFUNDED has a notice of its own, and so has money that staff
-  // have recorded.
+  // have recorded. The entries of an order-orchestrator of version 1.0.0 have no code.
   const isPlain =
-    !codes.includes("MONEY_RECEIVED") && refunds.every(({ state }) => state === "REFUNDED");
+    codes.every((code) => code && code !== "MONEY_RECEIVED") &&
+    refunds.every(({ state }) => state === "REFUNDED");
   return (
     <StatusPanel title={title} settled>
       <p>

@@ -842,7 +842,7 @@ class TimelineIT {
         return told(
                 "CHECK_STOCK",
                 "WAITING",
-                "There are not enough bottles of Almaviva. You are number %d in the queue. When it is your turn, we will reserve the wine and email you. If your turn has not come by %s, the order will be cancelled."
+                "There are not enough bottles of Almaviva. You joined the queue as number %d. When it is your turn, we will reserve the wine and email you. If your turn has not come by %s, the order will be cancelled."
                         .formatted(position, time(order.waitUntil())));
     }
 
