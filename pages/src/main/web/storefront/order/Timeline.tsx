@@ -14,7 +14,7 @@ type Props = {
 const HIDDEN: TimelineEntry["code"][] = ["OFFLINE_PAYMENT_ACCEPTED", "STOCK_COMMITTED"];
 
 /** A customer could copy a wrong tracking number, so it disappears once staff have corrected it. */
-function withoutCorrectedShipments(entries: TimelineEntry[]) {
+export function withoutCorrectedShipments(entries: TimelineEntry[]) {
   const codes = entries.map(({ code }) => code);
   const corrected = Math.max(
     codes.lastIndexOf("SHIPMENT_CORRECTED"),

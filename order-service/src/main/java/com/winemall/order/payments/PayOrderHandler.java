@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /// Starts a payment: sets the order to PAYING and authorises the money. Then the saga commits the
-/// stock, and [PaymentCalls] captures the money, unless the provider has charged at once. Both
-/// later steps are driven by the database, so they happen even if this instance crashes.
+/// stock, and [PaymentJob] captures the money, unless the provider has charged at once. Both later
+/// steps are driven by the database, so they happen even if this instance crashes.
 @Component
 public class PayOrderHandler {
 
@@ -39,8 +39,8 @@ public class PayOrderHandler {
     private final CheckoutCommits checkouts;
     private final OrderWatchers watchers;
     private final AnswerTimeouts timeouts;
-    private final PaymentCalls calls;
-    private final PaymentSettlement settlement;
+    private final PaymentJob calls;
+    private final PaymentAnswerHandler answerHandler;
     private final Supplier<OrderSettings> settings;
     private final TermsVersions termsVersions;
     private final Clock clock;
@@ -50,8 +50,8 @@ public class PayOrderHandler {
             CheckoutCommits checkouts,
             OrderWatchers watchers,
             AnswerTimeouts timeouts,
-            PaymentCalls calls,
-            PaymentSettlement settlement,
+            PaymentJob calls,
+            PaymentAnswerHandler answerHandler,
             Supplier<OrderSettings> settings,
             TermsVersions termsVersions,
             BulkheadRegistry bulkheads,
@@ -60,7 +60,7 @@ public class PayOrderHandler {
         this.watchers = watchers;
         this.timeouts = timeouts;
         this.calls = calls;
-        this.settlement = settlement;
+        this.answerHandler = answerHandler;
         this.settings = settings;
         this.termsVersions = termsVersions;
         this.clock = clock;
@@ -118,7 +118,7 @@ public class PayOrderHandler {
             if (attempt.order().saleId() != null) {
                 awaitTick();
             }
-            var order = settlement.settle(payment, answer).orElse(attempt.order());
+            var order = answerHandler.handle(payment, answer).orElse(attempt.order());
             return switch (answer) {
                 case Declined(var reason) -> new Outcome.Declined(order, reason);
                 case Rejected(var reason) -> new Outcome.Rejected(order, reason);
@@ -128,7 +128,7 @@ public class PayOrderHandler {
                                 : new Outcome.WindowClosed(order);
                 case NotDone _ -> new Outcome.Unavailable(order);
                 case Authorized _, Charged _ -> new Outcome.Taken(watch.await(captureWait, order));
-                // PaymentCalls asks the provider again later.
+                // PaymentJob asks the provider again later.
                 case Unknown _ -> new Outcome.Taken(order);
             };
         }

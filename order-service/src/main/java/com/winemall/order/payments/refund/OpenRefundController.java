@@ -36,9 +36,9 @@ class OpenRefundController {
             new Problem("REFUND_NOT_FAILED", 409, "The refund has not failed");
 
     private final Refunds refunds;
-    private final RefundCalls calls;
+    private final RefundJob calls;
 
-    OpenRefundController(Refunds refunds, RefundCalls calls) {
+    OpenRefundController(Refunds refunds, RefundJob calls) {
         this.refunds = refunds;
         this.calls = calls;
     }

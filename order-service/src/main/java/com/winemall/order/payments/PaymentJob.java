@@ -17,24 +17,24 @@ import org.springframework.stereotype.Component;
 /// Takes the next step of each payment: after the commit that made it necessary, and again after a
 /// crash, or when the provider did not answer.
 @Component
-class PaymentCalls extends LeasedJob<Payment> implements OrderBatchListener {
+class PaymentJob extends LeasedJob<Payment> implements OrderBatchListener {
 
     private static final int CALLS_MAX = 64;
 
     private final Payments payments;
     private final Supplier<PaymentSteps> steps;
-    private final PaymentSettlement settlement;
+    private final PaymentAnswerHandler answerHandler;
 
-    PaymentCalls(
+    PaymentJob(
             Payments payments,
             PaymentProvider provider,
-            PaymentSettlement settlement,
+            PaymentAnswerHandler answerHandler,
             Supplier<PaymentMode> mode,
             Clock clock) {
         super("payments", CALLS_MAX, Payment.LEASE, clock);
         this.payments = payments;
         this.steps = () -> new PaymentSteps(provider, payments, mode.get(), clock);
-        this.settlement = settlement;
+        this.answerHandler = answerHandler;
     }
 
     PaymentSteps steps() {
@@ -55,7 +55,7 @@ class PaymentCalls extends LeasedJob<Payment> implements OrderBatchListener {
 
     @Override
     protected void call(Payment payment) {
-        settlement.settle(payment, steps().next(payment));
+        answerHandler.handle(payment, steps().next(payment));
     }
 
     @Override

@@ -28,10 +28,10 @@ import org.springframework.stereotype.Component;
 
 /// Calls the provider for each refund that is due, until the refund is finished.
 @Component
-class RefundCalls extends LeasedJob<Refund> implements PaymentRefunds, OrderBatchListener {
+class RefundJob extends LeasedJob<Refund> implements PaymentRefunds, OrderBatchListener {
 
     private static final int CALLS_MAX = 16;
-    private static final Logger log = LoggerFactory.getLogger(RefundCalls.class);
+    private static final Logger log = LoggerFactory.getLogger(RefundJob.class);
 
     private final Refunds refunds;
     private final Orders orders;
@@ -40,7 +40,7 @@ class RefundCalls extends LeasedJob<Refund> implements PaymentRefunds, OrderBatc
     private final Supplier<RefundSteps> steps;
     private final Clock clock;
 
-    RefundCalls(
+    RefundJob(
             Refunds refunds,
             Orders orders,
             OrderBatches batches,

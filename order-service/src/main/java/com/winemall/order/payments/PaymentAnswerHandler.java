@@ -23,19 +23,19 @@ import org.springframework.transaction.support.TransactionOperations;
 
 /// Applies the provider's answers to orders and payments. Concurrent answers share a commit.
 @Component
-class PaymentSettlement implements CommitOwner {
+class PaymentAnswerHandler implements CommitOwner {
 
     private static final int BATCH_MAX = 200;
     private static final Linger LINGER = new Linger(Duration.ofMillis(5), Duration.ofMillis(100));
     private static final int QUEUE_MAX = 5_000;
 
-    private static final Logger log = LoggerFactory.getLogger(PaymentSettlement.class);
+    private static final Logger log = LoggerFactory.getLogger(PaymentAnswerHandler.class);
 
     private final OrderBatches batches;
     private final MeterRegistry meters;
     private final GroupCommit<Answered, Optional<Order>> commits;
 
-    PaymentSettlement(
+    PaymentAnswerHandler(
             OrderBatches batches, TransactionOperations transaction, MeterRegistry meters) {
         this.batches = batches;
         this.meters = meters;
@@ -43,7 +43,7 @@ class PaymentSettlement implements CommitOwner {
                 new GroupCommit<>(
                         "settle-payments",
                         transaction,
-                        this::settleAll,
+                        this::applyAll,
                         BATCH_MAX,
                         LINGER,
                         QUEUE_MAX);
@@ -53,11 +53,11 @@ class PaymentSettlement implements CommitOwner {
     /// @return the order after the commit; empty if the answer came too late to apply
     /// @throws GroupCommit.Overloaded if too many are waiting; the payment is due again when its
     ///   lease ends
-    Optional<Order> settle(Payment asked, Answer answer) {
+    Optional<Order> handle(Payment asked, Answer answer) {
         return commits.commit(new Answered(asked, answer));
     }
 
-    private List<Optional<Order>> settleAll(List<Answered> answers) {
+    private List<Optional<Order>> applyAll(List<Answered> answers) {
         var ids = answers.stream().map(it -> it.asked().orderId()).collect(Collectors.toSet());
         return batches.changeAndGet(
                 ids,
