@@ -13,7 +13,7 @@ class WebhookGauges {
 
     WebhookGauges(JdbcClient jdbc, PolledGauges gauges, MeterRegistry meters) {
         var failing = gauges.poll(Duration.ofMinutes(1), 0L, () -> countFailing(jdbc));
-        Gauge.builder("winemall.webhook.endpoints.failing", failing::get).register(meters);
+        Gauge.builder("winemall.webhook.endpoints.failing", failing).register(meters);
     }
 
     private static long countFailing(JdbcClient jdbc) {

@@ -33,7 +33,7 @@ public final class PolledGauges implements SchedulingConfigurer {
     /// Registers a gauge without tags, which is zero until its query has run.
     public void count(String name, String description, LongSupplier query) {
         var latest = poll(INTERVAL, 0L, query::getAsLong);
-        Gauge.builder(name, latest::get).description(description).register(meters);
+        Gauge.builder(name, latest).description(description).register(meters);
     }
 
     /// Returns the latest result of a query, from which the caller makes its gauges.
