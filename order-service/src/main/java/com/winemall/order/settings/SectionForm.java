@@ -2,7 +2,6 @@ package com.winemall.order.settings;
 
 import com.winemall.settings.Section;
 import com.winemall.settings.SectionBuilder;
-import com.winemall.settings.Setting;
 import com.winemall.settings.SettingDefinition;
 import com.winemall.starter.web.InvalidField;
 import com.winemall.starter.web.ProblemException;

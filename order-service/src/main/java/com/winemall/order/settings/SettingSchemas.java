@@ -2,7 +2,6 @@ package com.winemall.order.settings;
 
 import static io.swagger.v3.oas.models.Components.COMPONENTS_SCHEMAS_REF;
 
-import com.winemall.settings.Setting;
 import com.winemall.settings.SettingDefinition;
 import io.swagger.v3.core.converter.AnnotatedType;
 import io.swagger.v3.core.converter.ModelConverter;

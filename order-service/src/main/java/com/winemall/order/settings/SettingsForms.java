@@ -17,7 +17,6 @@ import com.winemall.settings.PaymentMethods;
 import com.winemall.settings.PickupOffer;
 import com.winemall.settings.PickupOffer.PickupStore;
 import com.winemall.settings.SectionBuilder;
-import com.winemall.settings.Setting;
 import com.winemall.settings.ShopLanguages;
 import com.winemall.settings.ShopRegion;
 import com.winemall.settings.TimesToPay;
