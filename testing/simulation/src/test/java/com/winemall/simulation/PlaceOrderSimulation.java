@@ -21,7 +21,7 @@ class PlaceOrderSimulation {
     private static final Set<String> ENDINGS =
             Set.of(
                     "PREPARING",
-                    "PREPARING  after a backorder",
+                    "PREPARING after a backorder",
                     "PREPARING after a backorder at the full price",
                     "PREPARING of an event",
                     "PREPARING for nothing",

@@ -206,7 +206,7 @@ final class World {
         var account = provider.accountOf(order.id());
         boolean isKept = !order.status().isEnded();
         return (isKept ? order.status() : order.reason())
-                + (isKept && stock.holdOf(order.id()).isBackorder() ? "  after a backorder" : "")
+                + (isKept && stock.holdOf(order.id()).isBackorder() ? " after a backorder" : "")
                 + (isKept && lostItsCoupon(order) ? " at the full price" : "")
                 + (isKept && orders.paymentOf(order.id()).amount() == 0 ? " for nothing" : "")
                 + (cash.containsKey(order.id()) ? " with cash" : "")
