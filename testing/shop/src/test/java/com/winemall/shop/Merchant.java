@@ -123,11 +123,26 @@ public final class Merchant {
         return sale;
     }
 
-    /// A sale in which lots are waiting can only be cancelled.
+    /// A sale in which lots are waiting can only be cancelled. This waits for its refunds, which
+    /// the next test would otherwise count as its own.
     private void end(Sale sale) {
         if (login.post(sale.path() + "/close", Map.of()).expect(200, 404, 409).status() == 409) {
+            var paid = read("/api/orders?scope=all&status=PREPARING&q=" + sale.id());
             post(sale.path() + "/cancellation", Map.of("message", "The test is over."));
+            for (var order : paid.get("content")) {
+                if (!order.has("directPayment") && order.get("total").asLong() > 0) {
+                    awaitRefunds(order.get("id").asString());
+                }
+            }
         }
+    }
+
+    private void awaitRefunds(String orderId) {
+        var path = "/api/orders/%s/refunds?all=true".formatted(orderId);
+        eventually()
+                .untilAsserted(() ->
+                        assertThat(read(path).findValuesAsString("status"))
+                                .containsOnly("REFUNDED"));
     }
 
     /// Plans a sale that starts now, and returns when it is open.
