@@ -54,7 +54,7 @@ class RolesIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"/api/orders", "/admin/secrets", "/audit/checks", "/dead-letters"})
+    @CsvSource({"/api/orders", "/admin/secrets", "/database", "/dead-letters"})
     void the_service_key_replaces_no_access_token(String path) {
         assertThat(stranger.asService().get(path).status()).isEqualTo(401);
     }
