@@ -1,19 +1,24 @@
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { AddressFields } from "../common/AddressFields";
-import type { Api } from "../common/api";
+import type { Api, Order } from "../common/api";
 import { Failure } from "../common/Failure";
 import { repeatWhileAway } from "../common/postOnce";
 import { call } from "../common/session";
 import { useAction } from "../common/useAction";
 import { messages } from "../messages";
 import { delivery as text } from "../messages/later";
-import type { AddressProps, Pricing } from "./laterSlots";
+
+/** What a delivery is priced for: the wines of a checkout, or an unpaid order. */
+export type Goods = { subtotal: number; bottles: number } | Order;
+
+/** `onQuote` gets undefined while the price for the typed address is not known. */
+type Pricing = { goods: Goods; onQuote: (quote: Api["DeliveryQuote"] | undefined) => void };
 
 /** The milliseconds without a change after which the price is asked for. */
 const TYPING_PAUSE = 300;
 
 /** The fields of an address. With `pricing`, they also find out what the delivery there costs. */
-export const PricedAddress = ({ pricing }: AddressProps) => (
+export const PricedAddress = ({ pricing }: { pricing: Pricing | undefined }) => (
   <AddressFields
     forPlace={(place) => {
       if (!pricing) return null;

@@ -5,10 +5,7 @@ import "./storefront.css";
 import { render } from "preact";
 import { Router, type Route } from "../common/router";
 import { isLoggedIn } from "../common/session";
-import { laterSlots } from "./laterSlots";
-import { LaterAddressFields, LaterAddToBox } from "./LaterAddressFields";
 import { LaterPage } from "./LaterPage";
-import { laterPart } from "./laterPart";
 import { Layout } from "./Layout";
 import { NotFoundPage } from "./NotFoundPage";
 import paths from "./paths.json";
@@ -31,15 +28,6 @@ const routes: Route[] = [
   ]),
 ];
 
-laterSlots.AddressFields = LaterAddressFields;
-laterSlots.AddToBox = LaterAddToBox;
-laterSlots.CancellationRefund = laterPart((later) => later.CancellationRefund);
-laterSlots.Ended = laterPart((later) => later.Ended);
-laterSlots.MissingAddress = laterPart((later) => later.MissingAddress);
-laterSlots.OnHold = laterPart((later) => later.OnHold);
-laterSlots.PaymentInstructions = laterPart((later) => later.PaymentInstructions);
-laterSlots.MethodChoice = laterPart((later) => later.MethodChoice);
-
 const page = <Router routes={routes} NotFound={NotFoundPage} />;
 
 render(
@@ -49,6 +37,6 @@ render(
   document.body,
 );
 
-// Members get the later pages at once, so that an order's page does not wait for a download while
-// the time to pay runs.
+// Members get the later pages at once, so that the winner of a release does not wait for a download
+// while the time to pay runs.
 if (isLoggedIn()) void loadLaterPages();

@@ -53,21 +53,13 @@ export const laterPages = {
 };
 
 // These are parts of the first pages that most visits do not need.
-export { PricedAddress } from "./PricedAddress";
 export { FacetChoices } from "../common/FacetChoices";
 export { AllocationCard } from "./allocation/AllocationCard";
 export { OpenAllocations } from "./allocation/AllocationsPage";
-export { AddToBox } from "./order/Box";
-export { CancellationRefund } from "./order/CancellationRefund";
-export { Ended } from "./order/Ended";
-export { MissingAddress } from "./order/MissingAddress";
-export { OnHold } from "./order/OnHold";
-export { PaymentInstructions } from "./order/PaymentInstructions";
-export { MethodChoice } from "./order/MethodChoice";
+export { Admitted } from "./release/Admitted";
 export { Aftermath } from "./release/Aftermath";
-export { Choice, EnterAgain } from "./release/Choice";
+export { Choice } from "./release/Choice";
 export { InLottery, LotReceipt } from "./release/InLottery";
-export { RequestMore } from "./release/RequestMore";
 export { FoodFacts } from "./wine/FoodFacts";
 export { FurtherPhotos } from "./wine/FurtherPhotos";
 export { ReleaseBox } from "./wine/ReleaseBox";

@@ -1,12 +1,13 @@
 import type { Ref } from "preact";
 import { useState } from "preact/hooks";
 import { messages } from "../messages";
-import type { Address, Api, Fulfilment, FulfilmentTypes } from "../common/api";
+import type { Address, Api, Fulfilment } from "../common/api";
 import { money } from "../common/format";
 import { localized } from "../common/language";
 import { isLoggedIn } from "../common/session";
 import { useLoaded } from "../common/useLoaded";
-import { laterSlots, type Goods } from "./laterSlots";
+import { PricedAddress, type Goods } from "./PricedAddress";
+import { costOfDelivery } from "./useDeliveryCost";
 
 const DELIVERY = "DELIVERY";
 
@@ -55,7 +56,7 @@ export function useFulfilmentChoice(form: Ref<HTMLFormElement>, goods: Goods, is
               </p>
             )}
           </div>
-          {place === DELIVERY && <laterSlots.AddressFields pricing={pricing} />}
+          {place === DELIVERY && <PricedAddress pricing={pricing} />}
         </form>
       )}
       {pricing && !quote ? (
@@ -73,24 +74,6 @@ export function useFulfilmentChoice(form: Ref<HTMLFormElement>, goods: Goods, is
     </>
   );
   return { deliveryCost, fields, isDelivery: place === DELIVERY };
-}
-
-const costOfDelivery = (offered: FulfilmentTypes | Api["Conditions"], subtotal: number) =>
-  subtotal < (offered.deliveryFreeFrom ?? Infinity) ? (offered.deliveryCost ?? 0) : 0;
-
-/**
- * Returns the delivery cost for this subtotal if the shop offers no pick-up, so that every order
- * has to pay it. Otherwise the cost is 0. In a shop with zones, a note says that it is an estimate.
- */
-export function useDeliveryCost(subtotal: number) {
-  const offered = useLoaded("/api/fulfilment").data;
-  if (!offered || offered.pickup) return { cost: 0 };
-  const cost = costOfDelivery(offered, subtotal);
-  return {
-    cost,
-    freeFrom: offered.deliveryFreeFrom,
-    note: offered.deliveryVaries && messages.fulfilment.estimate({ amount: money(cost) }),
-  };
 }
 
 /** The chosen fulfilment; undefined if the form has no choice. */

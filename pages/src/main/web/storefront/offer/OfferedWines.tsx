@@ -8,7 +8,7 @@ import { PerLitre } from "../../common/Price";
 import type { Problem } from "../../common/session";
 import { titleOf } from "../../common/wineTexts";
 import { Quantity } from "../Quantity";
-import { useDeliveryCost } from "../useFulfilmentChoice";
+import { useDeliveryCost } from "../useDeliveryCost";
 import type { Choice, Offered } from "./choice";
 
 type Props<Item> = {

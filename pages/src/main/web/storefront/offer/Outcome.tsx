@@ -9,7 +9,7 @@ import { bottlesOf, hasEnded, isUnpaid } from "../../common/orderFacts";
 import { OrderStatus } from "../order/OrderStatus";
 import { UnderWay } from "../order/UnderWay";
 import { useOrder, useTimeline } from "../order/useOrder";
-import { PlaceReceipt } from "../release/parts";
+import { PlaceReceipt } from "../release/PlaceReceipt";
 import { StatusPanel } from "../StatusPanel";
 import { type Quantities, quantitiesOf } from "./choice";
 import { OfferedWines } from "./OfferedWines";

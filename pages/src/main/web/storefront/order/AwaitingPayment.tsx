@@ -16,7 +16,8 @@ import type { OrderProps } from "./OrderProps";
 import { UnderWay } from "./UnderWay";
 import { bottlesOf } from "../../common/orderFacts";
 import type { Problem } from "../../common/session";
-import { laterSlots } from "../laterSlots";
+import { AddToBox } from "./Box";
+import { MethodChoice } from "./MethodChoice";
 
 /** Seconds left at which screen readers announce the time. */
 const TOLD_AT = [300, 120, 60, 30];
@@ -90,12 +91,12 @@ export function AwaitingPayment({
       {!isDeclined && <Failure of={problem} />}
       {/* Even an order with free delivery can earn the first order's delivery back. */}
       {!order.boxId && isSent && (
-        <laterSlots.AddToBox order={order} reload={reload} isFolded={title !== undefined} />
+        <AddToBox order={order} reload={reload} isFolded={title !== undefined} />
       )}
       {fields}
       <div class="row">
         {canPayOffline ? (
-          <laterSlots.MethodChoice
+          <MethodChoice
             order={order}
             reload={reload}
             total={total}

@@ -1,18 +1,9 @@
 import { useState } from "preact/hooks";
-import { apiPath } from "../../common/apiPath";
 import { messages } from "../../messages";
-import type { Order } from "../../common/api";
 import { ConfirmButton } from "../../common/ConfirmButton";
-import { postOnce } from "../../common/postOnce";
-import { laterSlots } from "../laterSlots";
+import { cancel, isPaid } from "./cancel";
+import { CancellationRefund } from "./CancellationRefund";
 import type { OrderProps } from "./OrderProps";
-
-export const isPaid = ({ status }: Order) => status === "PREPARING" || status === "READY";
-
-export async function cancel({ order, reload }: OrderProps, body: object) {
-  await postOnce(apiPath("/api/orders/{id}/cancellation", { id: order.id }), body);
-  await reload();
-}
 
 /** Cancels the whole order. */
 export function CancelButton({
@@ -34,7 +25,7 @@ export function CancelButton({
       action={() => cancel(props, {})}
     >
       {isPaid(props.order) ? (
-        isOpen && <laterSlots.CancellationRefund order={props.order} onReady={onReady} />
+        isOpen && <CancellationRefund order={props.order} onReady={onReady} />
       ) : (
         <p>{text.unpaid}</p>
       )}

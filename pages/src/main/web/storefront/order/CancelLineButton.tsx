@@ -2,7 +2,7 @@ import { orderTexts } from "../../messages/later";
 import type { OrderLine } from "../../common/api";
 import { money } from "../../common/format";
 import { orderedTitleOf } from "../../common/wineTexts";
-import { cancel, isPaid } from "./CancelButton";
+import { cancel, isPaid } from "./cancel";
 import { bottlesOf } from "../../common/orderFacts";
 import { GiveUpButton } from "./GiveUpButton";
 import type { OrderProps } from "./OrderProps";

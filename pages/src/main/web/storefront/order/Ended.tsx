@@ -1,10 +1,9 @@
-import type { TimelineEntry } from "../../common/api";
+import type { Order, Refund, TimelineEntry } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { money } from "../../common/format";
 import { useLoaded } from "../../common/useLoaded";
 import { fill, messages } from "../../messages";
 import { orderTexts } from "../../messages/later";
-import type { EndedProps } from "../laterSlots";
 import { StatusPanel } from "../StatusPanel";
 
 /**
@@ -17,8 +16,10 @@ function moneyOf(codes: TimelineEntry["code"][]) {
   return codes.includes("PAYMENT_AUTHORIZED") ? "released" : "none";
 }
 
+type Props = { order: Order; entries: TimelineEntry[]; refunds: Refund[] };
+
 /** Shows why an order has ended, what happens to the money, and how to buy the wine after all. */
-export function Ended({ order, entries, refunds }: EndedProps) {
+export function Ended({ order, entries, refunds }: Props) {
   const text = orderTexts.ended;
   // The order has no lines if all its bottles were refunded before it ended.
   const line = order.lines[0];

@@ -1,3 +1,4 @@
+import type { RefObject } from "preact";
 import { useState } from "preact/hooks";
 import type { PaymentMethod } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
@@ -10,15 +11,22 @@ import { shop } from "../../common/shop";
 import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
 import { orderTexts } from "../../messages/later";
-import type { MethodProps } from "../laterSlots";
 import { useAgeConfirmation } from "../useAgeConfirmation";
 import { fulfilmentIn } from "../useFulfilmentChoice";
+import type { OrderProps } from "./OrderProps";
 import { PayButton } from "./PayButton";
 
 const text = orderTexts.methods;
 
+type Props = OrderProps & {
+  total: number;
+  /** The form with the choice of pick-up or delivery, if the customer has not chosen yet. */
+  form: RefObject<HTMLFormElement>;
+  isDelivery: boolean;
+};
+
 /** The payment methods that an order may use, and the button that goes on with the chosen one. */
-export function MethodChoice(props: MethodProps) {
+export function MethodChoice(props: Props) {
   const { order, isDelivery } = props;
   const { data, problem } = useLoaded(apiPath("/api/orders/{id}/ways-to-pay", { id: order.id }));
   const [picked, pick] = useState<PaymentMethod>();
@@ -72,7 +80,7 @@ function ChooseButton({
   total,
   form,
   way,
-}: MethodProps & { way: Exclude<PaymentMethod, "PROVIDER"> }) {
+}: Props & { way: Exclude<PaymentMethod, "PROVIDER"> }) {
   const { isBusy, problem, run } = useAction();
   const age = useAgeConfirmation(!order.confirmedAge);
   const isUnconfirmed = member.use()?.emailConfirmed === false && !order.directPayment;

@@ -5,7 +5,7 @@ import { messages } from "../../messages";
 import { Change } from "../../common/Change";
 import { call } from "../../common/session";
 import { useLoaded } from "../../common/useLoaded";
-import { laterSlots } from "../laterSlots";
+import { AddressFields } from "../../common/AddressFields";
 import type { OrderProps } from "./OrderProps";
 
 /** Asks for the address of an order that needed no payment, if the shop offers only delivery. */
@@ -24,7 +24,7 @@ export function MissingAddress({ order, reload }: OrderProps) {
         await reload();
       }}
     >
-      <laterSlots.AddressFields />
+      <AddressFields />
     </Change>
   );
 }

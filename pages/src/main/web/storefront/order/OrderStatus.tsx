@@ -3,11 +3,14 @@ import type { Refund, TimelineEntry } from "../../common/api";
 import { longDay, ordinalEnding, time } from "../../common/format";
 import { Parcels } from "../../common/Parcels";
 import type { Problem } from "../../common/session";
-import { laterSlots } from "../laterSlots";
 import { StatusPanel } from "../StatusPanel";
 import { AwaitingPayment } from "./AwaitingPayment";
 import { CancelButton } from "./CancelButton";
+import { Ended } from "./Ended";
+import { MissingAddress } from "./MissingAddress";
+import { OnHold } from "./OnHold";
 import type { OrderProps } from "./OrderProps";
+import { PaymentInstructions } from "./PaymentInstructions";
 import { UnderWay } from "./UnderWay";
 
 type Props = OrderProps & {
@@ -23,7 +26,7 @@ type Props = OrderProps & {
 export function OrderStatus({ order, entries, refunds = [], reload, title, problem }: Props) {
   const text = messages.status;
   if (order.hold && (order.status === "PREPARING" || order.status === "READY")) {
-    return <laterSlots.OnHold order={order} reload={reload} />;
+    return <OnHold order={order} reload={reload} />;
   }
   if (order.refunded) {
     return (
@@ -39,7 +42,7 @@ export function OrderStatus({ order, entries, refunds = [], reload, title, probl
       return <UnderWay {...text.paying} />;
     case "NOTPAYED":
       return order.directPayment ? (
-        <laterSlots.PaymentInstructions
+        <PaymentInstructions
           key={order.directPayment.way}
           order={order}
           reload={reload}
@@ -67,7 +70,7 @@ export function OrderStatus({ order, entries, refunds = [], reload, title, probl
       return (
         <StatusPanel title={text.preparing.title} settled>
           <p>{text.preparing.detail}</p>
-          {!order.fulfilment && <laterSlots.MissingAddress order={order} reload={reload} />}
+          {!order.fulfilment && <MissingAddress order={order} reload={reload} />}
           {!order.packedAt && (
             <div class="row">
               <CancelButton order={order} reload={reload} label={text.cancelPaid} />
@@ -109,6 +112,6 @@ export function OrderStatus({ order, entries, refunds = [], reload, title, probl
     case "STOCK_OUT":
     case "TIMEOUT":
     case "CANCELLED":
-      return <laterSlots.Ended order={order} entries={entries} refunds={refunds} />;
+      return <Ended order={order} entries={entries} refunds={refunds} />;
   }
 }

@@ -4,13 +4,14 @@ import { useSecondsLeft } from "../../common/Countdown";
 import { Failure } from "../../common/Failure";
 import { deadline, money } from "../../common/format";
 import { localized } from "../../common/language";
+import type { Problem } from "../../common/session";
 import { useLoaded } from "../../common/useLoaded";
 import { messages } from "../../messages";
 import { orderTexts } from "../../messages/later";
-import type { InstructionsProps } from "../laterSlots";
 import { StatusPanel } from "../StatusPanel";
 import { CancelButton } from "./CancelButton";
 import { numberOf } from "../../common/orderFacts";
+import type { OrderProps } from "./OrderProps";
 import { UnderWay } from "./UnderWay";
 import { MethodChoice } from "./MethodChoice";
 
@@ -28,8 +29,10 @@ const Fact = ({ name, value }: { name: string; value: string }) => (
   </div>
 );
 
+type Props = OrderProps & { problem: Problem | undefined };
+
 /** Tells a customer who pays at pick-up or by transfer how much to pay, where, and until when. */
-export function PaymentInstructions({ order, reload, problem }: InstructionsProps) {
+export function PaymentInstructions({ order, reload, problem }: Props) {
   const { way, received, missing } = order.directPayment!;
   const isTransfer = way === "TRANSFER";
   const offer = useLoaded(apiPath("/api/orders/{id}/ways-to-pay", { id: order.id }));

@@ -2,37 +2,33 @@ import type { ComponentChildren } from "preact";
 import { useMemo } from "preact/hooks";
 import { canPayOffline } from "../../common/shop";
 import { messages } from "../../messages";
-import type { Entry, SaleEvent, Wine } from "../../common/api";
+import type { SaleEvent, Wine } from "../../common/api";
 import { Countdown, useSecondsLeft } from "../../common/Countdown";
 import { longDay, time, money } from "../../common/format";
 import { isLoggedIn } from "../../common/session";
 import { Tally } from "../../common/Tally";
 import { Failure } from "../../common/Failure";
 import { logInFirst } from "../../common/member";
-import { OrderStatus } from "../order/OrderStatus";
 import { UnderWay } from "../order/UnderWay";
-import { useOrder, useTimeline } from "../order/useOrder";
 import { StatusPanel } from "../StatusPanel";
-import { useDeliveryCost } from "../useFulfilmentChoice";
+import { useDeliveryCost } from "../useDeliveryCost";
 import { RemindMe } from "./RemindMe";
 import { openingOf } from "../../common/openingOf";
 import { useEntry } from "./useEntry";
 import { useWanted } from "./useWanted";
-import { Cancelled, Checklist, LotteryRules, PlaceReceipt, Unpaid } from "./parts";
+import { Cancelled, Checklist, LotteryRules, Unpaid } from "./parts";
 import { laterPart } from "../laterPart";
 import { isDrawn, lotterySeconds } from "../../common/lottery";
-import { hasEnded, unitsOf } from "../../common/orderFacts";
 import { mayHavePlace } from "../places";
 
 // These parts are in the later download. Only members see them, and their browsers have already
 // loaded that code.
+const Admitted = laterPart((later) => later.Admitted);
 const Choice = laterPart((later) => later.Choice);
-const EnterAgain = laterPart((later) => later.EnterAgain);
 const InLottery = laterPart((later) => later.InLottery);
 const LotReceipt = laterPart((later) => later.LotReceipt);
 const Waiting = laterPart((later) => later.Waiting);
 const WaitingRoom = laterPart((later) => later.WaitingRoom);
-const RequestMore = laterPart((later) => later.RequestMore);
 
 type Props = { event: SaleEvent; wine: Wine; reload: () => Promise<void> };
 
@@ -89,10 +85,13 @@ function Status({
       own.startAgain();
     };
     return (
-      <>
-        <Admitted event={event} startAgain={startAgain} entry={entry} pack={wine.packSize} />
-        <RequestMore pack={wine.packSize} event={event.id} isNew={isNew} />
-      </>
+      <Admitted
+        event={event}
+        entry={entry}
+        pack={wine.packSize}
+        isNew={isNew}
+        startAgain={startAgain}
+      />
     );
   }
   if (event.status === "CLOSED") {
@@ -188,33 +187,5 @@ function Before({ event, wine, seconds, choice }: BeforeProps) {
       </div>
       <LotteryRules event={event} />
     </StatusPanel>
-  );
-}
-
-function Admitted({
-  entry,
-  pack,
-  ...again
-}: {
-  event: SaleEvent;
-  startAgain: (bought: number) => void;
-  pack: number;
-  entry: Extract<Entry, { outcome: "ADMITTED" }>;
-}) {
-  const { data: order, reload } = useOrder(entry.orderId, true);
-  const entries = useTimeline(order && hasEnded(order) ? order : undefined);
-  const text = messages.release;
-  if (!order) return <UnderWay {...messages.status.deciding} />;
-  return (
-    <>
-      <OrderStatus
-        order={order}
-        entries={entries}
-        reload={reload}
-        title={text.admitted({ place: entry.number, count: unitsOf(order), pack })}
-      />
-      <EnterAgain {...again} order={order} />
-      <PlaceReceipt receipt={entry.receipt} />
-    </>
   );
 }

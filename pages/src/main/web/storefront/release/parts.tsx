@@ -6,7 +6,6 @@ import { duration, time } from "../../common/format";
 import { announcedHash, lotterySeconds } from "../../common/lottery";
 import { member } from "../../common/member";
 import { isLoggedIn } from "../../common/session";
-import { shop } from "../../common/shop";
 import { StatusPanel } from "../StatusPanel";
 
 const text = messages.release;
@@ -70,15 +69,3 @@ export function LotteryRules({ event }: { event: SaleEvent }) {
 /** The number of bottles that may become available again. */
 export const Unpaid = ({ event: { unpaid } }: { event: SaleEvent }) =>
   unpaid === undefined ? null : <p>{text.unpaid({ count: unpaid, pack: 1 })}</p>;
-
-export const PlaceReceipt = ({ receipt }: { receipt: string }) => (
-  <p class="soft">
-    <a
-      href={`data:application/jose,${encodeURIComponent(receipt)}`}
-      download={`${shop.shopName}-receipt.txt`}
-    >
-      {text.saveReceipt}
-    </a>{" "}
-    {text.receiptDetail}
-  </p>
-);

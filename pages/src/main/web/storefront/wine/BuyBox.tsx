@@ -4,7 +4,7 @@ import type { Wine } from "../../common/api";
 import { money } from "../../common/format";
 import { addToBasket } from "../basket/basket";
 import { Quantity } from "../Quantity";
-import { useDeliveryCost } from "../useFulfilmentChoice";
+import { useDeliveryCost } from "../useDeliveryCost";
 import { useLaterPages } from "../useLaterPages";
 
 const text = messages.wine;

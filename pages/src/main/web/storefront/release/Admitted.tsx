@@ -1,0 +1,43 @@
+import { messages } from "../../messages";
+import type { Entry, SaleEvent } from "../../common/api";
+import { hasEnded, unitsOf } from "../../common/orderFacts";
+import { OrderStatus } from "../order/OrderStatus";
+import { UnderWay } from "../order/UnderWay";
+import { useOrder, useTimeline } from "../order/useOrder";
+import { EnterAgain } from "./Choice";
+import { PlaceReceipt } from "./PlaceReceipt";
+import { RequestMore } from "./RequestMore";
+
+type Props = {
+  event: SaleEvent;
+  entry: Extract<Entry, { outcome: "ADMITTED" }>;
+  pack: number;
+  isNew: boolean;
+  startAgain: (bought: number) => void;
+};
+
+/** The order of a customer who has got bottles of a release. */
+export function Admitted({ event, entry, pack, isNew, startAgain }: Props) {
+  const { data: order, reload } = useOrder(entry.orderId, true);
+  const entries = useTimeline(order && hasEnded(order) ? order : undefined);
+  const text = messages.release;
+  return (
+    <>
+      {order ? (
+        <>
+          <OrderStatus
+            order={order}
+            entries={entries}
+            reload={reload}
+            title={text.admitted({ place: entry.number, count: unitsOf(order), pack })}
+          />
+          <EnterAgain event={event} order={order} startAgain={startAgain} />
+          <PlaceReceipt receipt={entry.receipt} />
+        </>
+      ) : (
+        <UnderWay {...messages.status.deciding} />
+      )}
+      <RequestMore pack={pack} event={event.id} isNew={isNew} />
+    </>
+  );
+}
