@@ -45,6 +45,9 @@ public final class MessageCompiler {
         var target = Files.createDirectories(Path.of(arguments[1]));
         var languages = namesIn(source, "[^.]+");
         Files.writeString(target.resolve("languages.ts"), index(languages, MessageCompiler::name));
+        var ofConsole = languages.stream().filter(it -> hasConsole(source.resolve(it))).toList();
+        Files.writeString(
+                target.resolve("consoleLanguages.ts"), index(ofConsole, MessageCompiler::name));
 
         for (var file : namesIn(source.resolve(ENGLISH), "\\w+\\.json")) {
             var part = file.replace(".json", ".ts");
@@ -59,6 +62,12 @@ public final class MessageCompiler {
             var loader = "() => import(\"./%s-" + file.replace(".json", "") + "\")";
             Files.writeString(target.resolve(part), index(languages, loader::formatted));
         }
+    }
+
+    /// A language without the console has a `console.json`, too, for its one text for customers.
+    private static boolean hasConsole(Path directory) {
+        var file = directory.resolve("console.json");
+        return Files.exists(file) && JSON.readTree(file).has("writtenIn");
     }
 
     private static List<String> namesIn(Path directory, String pattern) throws IOException {

@@ -1,5 +1,6 @@
 import { IntlMessageFormat } from "intl-messageformat";
 import { describe, expect, test } from "vitest";
+import consoleLanguages from "../../../target/messages/consoleLanguages";
 import ownNames from "../../../target/messages/languages";
 
 const files = import.meta.glob("../../main/web/messages/*/*.json", {
@@ -50,8 +51,8 @@ const printedIn = (elements, count) =>
 const values = (value, others = {}) =>
   new Proxy(others, { has: () => true, get: (_, name) => others[name] ?? value });
 
-test("Korean has every text", () => {
-  expect([...written("ko").keys()].sort()).toEqual([...english.keys()].sort());
+test("the console is in English, French and Korean", () => {
+  expect(Object.keys(consoleLanguages)).toEqual(expect.arrayContaining(["en", "fr", "ko"]));
 });
 
 describe.each(Object.keys(ownNames))("the messages in %s", (language) => {
@@ -66,6 +67,15 @@ describe.each(Object.keys(ownNames))("the messages in %s", (language) => {
     const own = new Map(messages);
 
     expect([...english.keys()].filter((key) => isForCustomers(key) && !own.has(key))).toEqual([]);
+  });
+
+  test("have all of the console, and then it is offered, or nothing of it", () => {
+    const forStaff = (keys) => [...keys].filter((key) => !isForCustomers(key)).sort();
+    const hasConsole = language in consoleLanguages;
+    const own = new Map(messages);
+
+    expect(forStaff(own.keys())).toEqual(hasConsole ? forStaff(english.keys()) : []);
+    expect(own.get("console.writtenIn")).toBe(hasConsole ? language : undefined);
   });
 
   test("have only keys that English has", () => {

@@ -2,11 +2,14 @@ import type { ComponentChildren } from "preact";
 import { messages } from "../messages";
 import { Announcements } from "./announce";
 import { Brand } from "./Brand";
-import { language, languages, ownNames, speak } from "./language";
+import { language, languages, ownNames, speak, type Language } from "./language";
 import { LanguageOptions } from "./LanguageOptions";
 import { shop } from "./shop";
 
-type Props = {
+/** The languages in which these pages can be read, and the one in which they are shown. */
+type Languages = { among?: Language[]; shown?: Language };
+
+type Props = Languages & {
   home: string;
   menu: ComponentChildren;
   /** Shown at the end of the header, for example the name of the logged-in member. */
@@ -15,7 +18,7 @@ type Props = {
 };
 
 /** The header and footer of all pages. */
-export function Frame({ home, menu, end, children }: Props) {
+export function Frame({ home, menu, end, children, ...choice }: Props) {
   return (
     <>
       <a class="skip" href="#main">
@@ -28,7 +31,7 @@ export function Frame({ home, menu, end, children }: Props) {
           </a>
           {menu}
           <div class="row push">
-            <LanguageSwitch />
+            <LanguageSwitch {...choice} />
             {end}
           </div>
         </div>
@@ -50,15 +53,15 @@ function switchTo(next: string) {
 }
 
 /** A button for the other language, or a list if there are several. */
-function LanguageSwitch() {
-  const [other, third] = languages.filter((it) => it !== language);
+function LanguageSwitch({ among = languages, shown = language }: Languages) {
+  const [other, third] = among.filter((it) => it !== shown);
   if (!other) return null;
   return third ? (
     <select
       aria-label={messages.layout.language}
       onChange={({ currentTarget }) => switchTo(currentTarget.value)}
     >
-      <LanguageOptions chosen={language} />
+      <LanguageOptions chosen={shown} among={among} />
     </select>
   ) : (
     <button class="link" type="button" lang={other} onClick={() => switchTo(other)}>

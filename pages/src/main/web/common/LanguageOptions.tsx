@@ -1,9 +1,11 @@
-import { languages, ownNames } from "./language";
+import { languages, ownNames, type Language } from "./language";
+
+type Props = { chosen?: string; among?: Language[] };
 
 /** The options of a `select` for a language. */
-export const LanguageOptions = ({ chosen }: { chosen?: string }) => (
+export const LanguageOptions = ({ chosen, among = languages }: Props) => (
   <>
-    {languages.map((it) => (
+    {among.map((it) => (
       <option key={it} value={it} lang={it} selected={it === chosen}>
         {ownNames[it]}
       </option>

@@ -4,7 +4,6 @@ import type { Fields } from "../common/Field";
 import { apiPath, type ParametersOf } from "../common/apiPath";
 import { ConfirmButton } from "../common/ConfirmButton";
 import { Failure } from "../common/Failure";
-import { number } from "../common/format";
 import { retryWhenLimited } from "../common/retryWhenLimited";
 import { SearchForm, Select } from "../common/SearchForm";
 import { call, get, Refused } from "../common/session";
@@ -129,9 +128,7 @@ function All({ search }: { search: Search }) {
       );
       if (isDone) done++;
       else failed++;
-      setResult(
-        text.ofAll({ done: number(done), failed: number(failed), all: number(letters.length) }),
-      );
+      setResult(text.ofAll({ done, failed, all: letters.length }));
     }
   };
   return (

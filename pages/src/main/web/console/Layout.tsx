@@ -17,7 +17,7 @@ import { Menu, Tabs } from "./Menu";
 import paths from "./paths.json";
 import { may, staff, type Area } from "./staff";
 import { StepUp } from "./StepUp";
-import { text } from "./text";
+import { consoleLanguages, shownLanguage, text } from "./text";
 
 /** The console. Shows each member of staff the parts that their role allows. */
 export function Layout({
@@ -42,6 +42,8 @@ export function Layout({
   return (
     <Frame
       home={paths.overview}
+      among={consoleLanguages}
+      shown={shownLanguage}
       menu={<Menu current={area} />}
       end={
         <>

@@ -67,10 +67,7 @@ export function useSystem() {
 
 /** Returns a sentence that names the faults, or says that there are none. */
 export const verdictOn = (faults: string[]) =>
-  text.verdict({
-    faults: faults.join(", ").replace(/^./, (first) => first.toUpperCase()),
-    count: faults.length,
-  });
+  text.verdict({ faults: faults.join(", "), count: faults.length });
 
 /** The overview for engineers. The heading says whether everything is all right. */
 export function SystemPage() {

@@ -24,7 +24,7 @@ class MessageFilesTest {
 
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\d+)");
 
-    /// Only staff read these files, so a language may leave them in English.
+    /// Only staff read these files, so a language without the console may leave them in English.
     private static final Set<String> FOR_STAFF =
             Set.of(
                     "allotment-repair",
@@ -97,15 +97,15 @@ class MessageFilesTest {
 
     @ParameterizedTest
     @MethodSource("originals")
-    void each_language_has_every_text_for_customers_and_the_default_one_has_all(File file)
+    void each_language_has_every_text_for_customers_and_with_the_console_those_for_staff(File file)
             throws IOException {
         var name = file.getName().replace(".properties", "");
-        var languages =
-                FOR_STAFF.contains(name) || NAMES.contains(name)
-                        ? List.of(Languages.DEFAULT)
-                        : translated();
+        var languages = NAMES.contains(name) ? List.of(Languages.DEFAULT) : translated();
 
         for (var language : languages) {
+            if (FOR_STAFF.contains(name) && !hasConsole(language)) {
+                continue;
+            }
             var translation = name + "_" + language.locale() + ".properties";
             assertThat(read(new File(file.getParent(), translation)))
                     .as(translation)
@@ -149,6 +149,11 @@ class MessageFilesTest {
 
     static List<Language> translated() {
         return Languages.all().stream().filter(it -> !it.equals(Language.ENGLISH)).toList();
+    }
+
+    private static boolean hasConsole(Language language) throws IOException {
+        var texts = new File("../../pages/src/main/web/messages/" + language + "/console.json");
+        return texts.isFile() && Files.readString(texts.toPath()).contains("\"writtenIn\"");
     }
 
     private static Set<String> placeholders(String text) {

@@ -136,7 +136,7 @@ class AllocationPagesIT extends ShoppingTest {
         var list = page.getByLabel("Paste from your spreadsheet");
 
         list.fill(kim + "\t4\n" + lee + "\t3");
-        assertThat(page.getByText("That is 1 too many")).isVisible();
+        assertThat(page.getByText("That is 1 unit too many")).isVisible();
         assertThat(button("Save and send the offers")).isHidden();
         openAction(page, "Use a group").locator("select").selectOption(group);
         button("Fill the list").click();

@@ -67,7 +67,7 @@ class ConsoleFormsIT extends ConsoleTest {
         var rows = page.getByLabel("By wine").locator("tbody tr");
         assertThat(rows).hasCount(10);
         assertThat(page.getByText("Former customer")).isVisible();
-        button("Show 2 more").click();
+        button("Show 2 more rows").click();
         assertThat(rows).hasCount(12);
     }
 
@@ -162,7 +162,7 @@ class ConsoleFormsIT extends ConsoleTest {
         open("/console/stock?status=DRAFT&producer=" + producer);
 
         button("Select all on this page").click();
-        button("Select all 101").click();
+        button("Select all (101)").click();
         assertThat(page.locator(".selection")).containsText("101 wines selected");
         page.getByLabel("Choose a change").selectOption("publish");
         button("Apply").click();
@@ -245,7 +245,7 @@ class ConsoleFormsIT extends ConsoleTest {
         assertThat(merchant.stockOf(wine)).isEqualTo(available(1));
         button("Record the sale").click();
 
-        assertThat(page.getByText("Paid orders lack 1 of this wine.")).isVisible();
+        assertThat(page.getByText("Paid orders lack 1 unit of this wine.")).isVisible();
         assertThat(merchant.stockOf(wine)).isEqualTo(available(0));
         open("/console");
         assertThat(link("Paid orders lack bottles of 1 wine")).isVisible();
@@ -272,7 +272,7 @@ class ConsoleFormsIT extends ConsoleTest {
         assertThat(merchant.stockOf(wine)).isEqualTo(available(1));
         button("Update the stock").click();
 
-        assertThat(page.getByText("The stock is updated.")).isVisible();
+        assertThat(page.getByText("The stock has been updated.")).isVisible();
         assertThat(merchant.stockOf(wine)).isEqualTo(available(0));
         assertThat(sentChanges().getLast().replace("%3A", ":"))
                 .contains("kind=COUNT", "at=" + countedAt.toString().replace("Z", ""));

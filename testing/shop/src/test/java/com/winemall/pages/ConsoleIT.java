@@ -258,7 +258,7 @@ class ConsoleIT extends ConsoleTest {
         assertThat(page.locator("h1"))
                 .hasText(
                         Pattern.compile(
-                                "1 order stuck, 2 messages failed, 1 email not delivered.*\\. Everything else is fine"));
+                                "Needs attention: .*1 order stuck, 2 messages failed, 1 email not delivered"));
         press(link(numberOf(order)), "Enter");
         assertThat(heading("Order " + numberOf(order) + " is waiting for product-service"))
                 .isFocused();
@@ -352,7 +352,7 @@ class ConsoleIT extends ConsoleTest {
 
         keys.enter(tab(page, "Packing"));
         // The refund has changed what belongs in the box.
-        keys.enter(link("Scan or tick"));
+        keys.enter(link("Check the bottles"));
         keys.press(page.getByLabel(titleOf(wine)), "Space");
         assertThat(page.getByText("Packed. Scan or type")).isVisible();
         keys.enter(link("That was the last one"));
@@ -502,7 +502,7 @@ class ConsoleIT extends ConsoleTest {
         button("Retry all").click();
         page.getByRole(AriaRole.DIALOG).locator("button.danger").click();
 
-        var result = new Locator.FilterOptions().setHasText("1 done, 0 failed, of 1");
+        var result = new Locator.FilterOptions().setHasText("1 done and 0 failed, out of 1 message");
         assertThat(page.getByRole(AriaRole.STATUS).filter(result)).isVisible();
         assertThat(sentChanges()).singleElement().asString().startsWith(redrive);
     }
@@ -828,7 +828,7 @@ class ConsoleIT extends ConsoleTest {
         var planned = planRelease(merchant.addWine(0), 6, Map.of());
         var release = merchant.openSale(merchant.addWine(72), 60, Map.of());
         openAsAdministrator("/console/events/" + planned.id());
-        assertThat(page.getByText("6 units missing.")).isVisible();
+        assertThat(page.getByText("6 units are missing.")).isVisible();
 
         sendForm(
                 "A delivery for this sale",

@@ -108,7 +108,7 @@ class ConsoleOffersIT extends ConsoleTest {
 
         page.getByLabel("Paste from your spreadsheet").fill(emails.getFirst() + "\t1\t7");
         assertThat(page.locator(".list-editor [role=status] p"))
-                .containsText(new String[] {"1 of 6", "That is 1 too many"});
+                .containsText(new String[] {"1 of 6", "That is 1 unit too many"});
         assertThat(button("Save and send the offers")).isHidden();
 
         var file =

@@ -54,7 +54,7 @@ class CustomerPagesIT extends ConsoleTest {
         page.locator(".selection select").selectOption(club);
         button("Add to the group").click();
 
-        assertThat(page.getByText("The group is changed.")).isVisible();
+        assertThat(page.getByText("The group has been changed.")).isVisible();
         assertThat(
                         merchant.read("/api/customer-groups/" + club + "/members")
                                 .findValuesAsString("email"))

@@ -122,7 +122,7 @@ class DeskPagesIT extends ConsoleTest {
         assertThat(storyOf(sales.unpaid()))
                 .containsText(
                         Pattern.compile(
-                                "Got 1 unit at 14:0\\d:\\d\\d\\. Not paid by.*Requested 2 more: none granted\\."));
+                                "Got 1 unit at 14:0\\d:\\d\\d\\. Not paid by.*Requested 2 more units: none granted\\."));
         assertThat(storyOf(sales.waitlisted()))
                 .containsText("the customer was still 1st when the waitlist ended.");
         assertThat(storyOf(sales.allocation()))

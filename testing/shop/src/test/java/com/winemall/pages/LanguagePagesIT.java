@@ -67,6 +67,17 @@ class LanguagePagesIT extends ShoppingTest {
     }
 
     @Test
+    void the_console_speaks_french() {
+        openAsAdministrator("/console/audit");
+
+        page.locator(".header [lang=fr]").click();
+
+        assertThat(page.locator("html")).hasAttribute("lang", "fr");
+        assertThat(page.locator(".header")).containsText("Déconnexion");
+        assertThat(page.locator(".header [lang]")).hasText("English");
+    }
+
+    @Test
     void the_merchant_chooses_the_languages_and_gets_fields_only_for_them() {
         openAsAdministrator("/console/settings");
         assertThat(page.locator("[name^='intro.']")).hasCount(2);

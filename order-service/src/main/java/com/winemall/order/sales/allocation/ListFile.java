@@ -26,7 +26,7 @@ final class ListFile {
     /// No field is required, because [CheckedList] names each row that lacks a value. That also
     /// covers an address with lost letters, which is not a valid one.
     private static final ImportField ADDRESS =
-            ImportField.optional(EMAIL, "Email address", "이메일", "이메일 주소")
+            ImportField.optional(EMAIL, "Email address", "Adresse e-mail", "이메일", "이메일 주소")
                     .recognisedBy(ListFile::isAddress);
 
     static final ListFile OF_ONE_WINE =
@@ -34,7 +34,15 @@ final class ListFile {
                     "allocation",
                     List.of(
                             ImportField.optional(
-                                            QUANTITY, "Qty", "Bottles", "수량", "병", "병 수", "배정 수량")
+                                            QUANTITY,
+                                            "Qty",
+                                            "Bottles",
+                                            "Bouteilles",
+                                            "Quantité",
+                                            "수량",
+                                            "병",
+                                            "병 수",
+                                            "배정 수량")
                                     .recognisedWithoutTitlesBy(COUNT.asMatchPredicate())));
 
     private final ImportLayout layout;
