@@ -25,7 +25,7 @@
       <artifactId>service-starter</artifactId>
     </dependency>
     <dependency>
-      <!-- Sends webhooks. Unlike the JDK's client, it connects to the very addresses that were checked. -->
+      <!-- The starter's GuardedClient sends the webhooks with it. -->
       <groupId>org.apache.httpcomponents.client5</groupId>
       <artifactId>httpclient5</artifactId>
     </dependency>

@@ -90,6 +90,12 @@
       <artifactId>spring-boot-starter-webmvc</artifactId>
     </dependency>
     <dependency>
+      <!-- For GuardedClient. Unlike the JDK's client, it connects to the very addresses that were checked. -->
+      <groupId>org.apache.httpcomponents.client5</groupId>
+      <artifactId>httpclient5</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <!-- The JPA API and Spring Data are optional, so that a service without entities does not get JPA. -->
       <groupId>jakarta.persistence</groupId>
       <artifactId>jakarta.persistence-api</artifactId>

@@ -1,0 +1,6 @@
+/// Calls to addresses that staff have entered, with a guard against server-side request forgery
+/// (SSRF). A service that uses this package needs `httpclient5` in its own pom.
+@NullMarked
+package com.winemall.starter.outbound;
+
+import org.jspecify.annotations.NullMarked;
