@@ -8636,6 +8636,45 @@ paths:
       - 404 NOT_FOUND
       x-roles:
       - ADMIN
+  /api/products/imports/jobs/{id}/photos:
+    get:
+      description: |-
+        The field `photos` of a list has the addresses of up to 8 photos for each wine. They are downloaded when the import has stored its wines, and are added after the wine's other photos. An address that an earlier import has downloaded or is downloading for the wine does not count. A wine with a photo that staff have uploaded gets none, and its addresses are `skipped`. A later import tries the `failed` ones again. These are the reasons:
+
+        - `NOT_AN_ADDRESS`, `ADDRESS_NOT_ALLOWED`: the text is no address on the web, or the address or its redirect is not a public one with HTTPS.
+        - `UNREACHABLE`, `TIMED_OUT`: the host did not answer, or not completely within 20 seconds. There were four attempts.
+        - `REFUSED`: the host answered with `httpStatus`. The statuses 408, 429 and 5xx get four attempts.
+        - `TOO_LARGE`, `UNREADABLE`: the file has more than 8 MB, or is not a JPEG or PNG file of at most 17 million pixels.
+        - `TOO_MANY_PHOTOS`: the wine has no room for this photo and the following ones.
+        - `INTERRUPTED`: the shop was stopped or has failed during the last attempt.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `NOT_FOUND`.
+      operationId: importPhotoProgress
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ImportedPhotos"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Get the progress of the photos of an import
+      tags:
+      - ImportPhoto
+      x-problem-codes:
+      - 404 NOT_FOUND
+      x-roles:
+      - ADMIN
   /api/products/imports/jobs/{id}/publication:
     post:
       description: |-
@@ -16421,6 +16460,36 @@ components:
       - changes
       - row
       - wine
+    FailedPhoto:
+      type: object
+      properties:
+        address:
+          type: string
+        httpStatus:
+          type: integer
+          format: int32
+        productId:
+          type: string
+          format: uuid
+        reason:
+          type: string
+          enum:
+          - NOT_AN_ADDRESS
+          - ADDRESS_NOT_ALLOWED
+          - UNREACHABLE
+          - TIMED_OUT
+          - REFUSED
+          - TOO_LARGE
+          - UNREADABLE
+          - TOO_MANY_PHOTOS
+          - INTERRUPTED
+        title:
+          type: string
+      required:
+      - address
+      - productId
+      - reason
+      - title
     FileColumn:
       type: object
       properties:
@@ -16825,6 +16894,9 @@ components:
         leftOut:
           type: integer
           format: int32
+        photos:
+          type: integer
+          format: int32
         startedAt:
           type: string
           format: date-time
@@ -16853,6 +16925,7 @@ components:
       - id
       - kept
       - leftOut
+      - photos
       - startedAt
       - status
       - unchanged
@@ -16885,6 +16958,9 @@ components:
         unchanged:
           type: integer
           format: int32
+        withPhotos:
+          type: integer
+          format: int32
         withoutSize:
           type: integer
           format: int32
@@ -16896,6 +16972,7 @@ components:
       - readings
       - remarked
       - unchanged
+      - withPhotos
       - withoutSize
     ImportRemark:
       type: object
@@ -17050,6 +17127,31 @@ components:
       - result
       - row
       - trackingNumber
+    ImportedPhotos:
+      type: object
+      properties:
+        failed:
+          type: integer
+          format: int32
+        failures:
+          type: array
+          items:
+            $ref: "#/components/schemas/FailedPhoto"
+        skipped:
+          type: integer
+          format: int32
+        stored:
+          type: integer
+          format: int32
+        waiting:
+          type: integer
+          format: int32
+      required:
+      - failed
+      - failures
+      - skipped
+      - stored
+      - waiting
     ImportedRow:
       type: object
       properties:
@@ -24301,6 +24403,7 @@ x-tagGroups:
 - name: Import wines
   tags:
   - Import
+  - ImportPhoto
   - ProductFile
 - name: Look after customers
   tags:

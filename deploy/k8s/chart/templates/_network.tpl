@@ -51,6 +51,10 @@ which may be in a private network, opens its port to any address.
     {{- end }}
   {{- end }}
 {{- end }}
+{{- if eq .name "product-service" }}
+  {{- /* The merchant can import a list with the addresses of photos at any time. */}}
+  {{- $needsInternet = true }}
+{{- end }}
 {{- if eq .name "notification-service" }}
   {{- /* The merchant can add a webhook at any time. */}}
   {{- $needsInternet = true }}

@@ -5,3 +5,4 @@ winemall:
     rest-after-failure: 1m
     deliveries.secret: whsec_dGhlc2UgZGVsaXZlcmllcyBhcmUgZm9yIHRoZSBsb2NhbCBtYWxsIG9ubHk=
   advertisement.back-for-good: 5s
+  photos.private-networks: ["127.0.0.0/8", "::1/128"]

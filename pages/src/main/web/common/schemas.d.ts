@@ -521,6 +521,9 @@ export interface paths {
     "/api/products/imports/jobs/{id}/kept-wines": {
         get: operations["importKept"];
     };
+    "/api/products/imports/jobs/{id}/photos": {
+        get: operations["importPhotoProgress"];
+    };
     "/api/products/imports/jobs/{id}/publication": {
         post: operations["importPublish"];
     };
@@ -1743,6 +1746,13 @@ export interface components {
                 [key: string]: string;
             };
         };
+        FailedPhoto: {
+            address: string;
+            httpStatus?: number;
+            productId: string;
+            reason: "NOT_AN_ADDRESS" | "ADDRESS_NOT_ALLOWED" | "UNREACHABLE" | "TIMED_OUT" | "REFUSED" | "TOO_LARGE" | "UNREADABLE" | "TOO_MANY_PHOTOS" | "INTERRUPTED";
+            title: string;
+        };
         FileColumn: {
             examples: string[];
             number: number;
@@ -1872,6 +1882,7 @@ export interface components {
             id: string;
             kept: number;
             leftOut: number;
+            photos: number;
             startedAt: string;
             status: "RUNNING" | "DONE" | "CANCELLED" | "PUBLISHING" | "UNDOING" | "UNDONE";
             unchanged: number;
@@ -1886,6 +1897,7 @@ export interface components {
             readings: components["schemas"]["ColumnReading"][];
             remarked: components["schemas"]["RemarkedRow"][];
             unchanged: number;
+            withPhotos: number;
             withoutSize: number;
         };
         ImportRemark: {
@@ -1917,6 +1929,13 @@ export interface components {
             result: "SHIPPED" | "UNCHANGED" | "UNKNOWN_ORDER" | "AMBIGUOUS_ORDER" | "NO_NUMBER" | "DAMAGED_NUMBER" | "NO_CARRIER" | "TOO_MANY_PARCELS" | "SHIPPED_OTHERWISE" | "WITHDRAWN" | "NUMBER_IN_USE" | "BOX_NOT_PACKED" | "WRONG_STATUS" | "ON_HOLD" | "PICKUP" | "ADDRESS_CHANGED" | "CONTENTS_CHANGED" | "SHIPPING_STOPPED" | "OWN_ORDER";
             row: number;
             trackingNumber: string;
+        };
+        ImportedPhotos: {
+            failed: number;
+            failures: components["schemas"]["FailedPhoto"][];
+            skipped: number;
+            stored: number;
+            waiting: number;
         };
         ImportedRow: {
             changes?: components["schemas"]["ChangedCell"][];
@@ -7281,6 +7300,21 @@ export interface operations {
             200: {
                 content: {
                     "application/json": components["schemas"]["KeptWine"][];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    importPhotoProgress: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["ImportedPhotos"];
                 };
             };
             default: components["responses"]["Problem"];

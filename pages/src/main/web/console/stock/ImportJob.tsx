@@ -11,6 +11,7 @@ import { Table } from "../Board";
 import paths from "../paths.json";
 import { text } from "../text";
 import { IMPORT_LABELS } from "./fieldLabels";
+import { ImportPhotos } from "./ImportPhotos";
 import { ImportRemarks } from "./ImportRemarks";
 import { useFirstRows } from "./useFirstRows";
 
@@ -58,7 +59,7 @@ export function ImportJob({ job, isOwn, onChange }: Props) {
               </a>
             </>
           )}
-          {job.undone < job.created + job.changed && (
+          {(job.undone < job.created + job.changed || (job.photos > 0 && !isUndone)) && (
             <ConfirmButton
               label={isUndone ? words.undoRest : words.undo}
               title={words.undoTitle}
@@ -90,6 +91,7 @@ export function ImportJob({ job, isOwn, onChange }: Props) {
         </div>
       )}
       <Failure of={problem ?? remarks.problem} />
+      {endedAt && !isUndone && job.photos > 0 && <ImportPhotos of={job} />}
       {endedAt && job.kept > 0 && <KeptWines of={job} />}
       {showsRows && remarks.data && <ImportRemarks of={remarks.data} />}
     </article>

@@ -16,11 +16,14 @@ export function ImportPreview({ of: preview }: { of: Api["ImportPreview"] }) {
   return (
     <>
       <p class={`notice ${leftOut > 0 ? "warning" : ""}`} role="status">
-        {toStore + leftOut === 0 && unchanged > 0 ? words.importedBefore : words.wouldDo(preview)}
+        {toStore + leftOut + preview.withPhotos === 0 && unchanged > 0
+          ? words.importedBefore
+          : words.wouldDo(preview)}
       </p>
       {preview.withoutSize > 0 && (
         <p class="notice warning">{words.withoutSize({ rows: preview.withoutSize })}</p>
       )}
+      {preview.withPhotos > 0 && <p>{words.photos.named({ wines: preview.withPhotos })}</p>}
       {created > 0 && (
         <NewWines of={examples.filter(({ changes }) => changes.length === 0)} total={created} />
       )}

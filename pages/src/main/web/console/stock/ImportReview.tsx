@@ -92,7 +92,7 @@ export function ImportReview({ first, answers, onAnswer, reloadJobs, onStart }: 
             </div>
           )}
           <ImportPreview of={preview} />
-          {wines > 0 && (
+          {wines + preview.withPhotos > 0 && (
             <form class="stack" onSubmit={start}>
               {preview.created > 0 && (
                 <div class="row">
@@ -106,7 +106,7 @@ export function ImportReview({ first, answers, onAnswer, reloadJobs, onStart }: 
               )}
               <div class="row">
                 <button class="button primary" aria-disabled={isOutdated || starting.isBusy}>
-                  {words.importNow({ wines })}
+                  {wines > 0 ? words.importNow({ wines }) : words.photos.importNow}
                 </button>
                 {preview.leftOut > 0 && <span class="soft">{words.correctLater}</span>}
               </div>

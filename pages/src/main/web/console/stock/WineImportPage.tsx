@@ -31,6 +31,7 @@ const MAIN_FIELDS = [
   "initialStock",
   "sku",
   "barcode",
+  "photos",
 ];
 
 /**

@@ -114,8 +114,8 @@ final class Outside implements Check {
                         case PORTONE -> true;
                         case NONE, SIMULATOR -> has(service, "WINEMALL_LOGIN_PROVIDERS_.+");
                     };
-            // The merchant can add a webhook at any time.
-            case "notification-service" -> true;
+            // The merchant can add a webhook, or import photos, at any time.
+            case "notification-service", "product-service" -> true;
             default -> false;
         };
     }

@@ -28,6 +28,7 @@ public class DeleteProductHandler {
                     "search_term",
                     "former_price",
                     "product_photo",
+                    "photo_download",
                     "ad_suspension",
                     "stock_movement",
                     "stock");

@@ -11,7 +11,6 @@ import jakarta.annotation.security.PermitAll;
 import jakarta.annotation.security.RolesAllowed;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.SequencedMap;
 import java.util.UUID;
@@ -42,8 +41,6 @@ class PhotoController {
     private static final CacheControl FOREVER =
             CacheControl.maxAge(Duration.ofDays(365)).cachePrivate().immutable();
 
-    private static final int PHOTOS_MAX = 8;
-
     private final Photos photos;
     private final TransactionOperations transaction;
 
@@ -73,7 +70,7 @@ class PhotoController {
                                         Stream.of(photo),
                                         stored.values().stream()
                                                 .skip(1)
-                                                .filter(other -> !isSame(photo, other)))
+                                                .filter(other -> !photo.isSameAs(other)))
                                 .toList());
     }
 
@@ -111,13 +108,13 @@ class PhotoController {
                 id,
                 stored -> {
                     List<Photo> all = new ArrayList<>(stored.values());
-                    if (all.stream().noneMatch(other -> isSame(photo, other))) {
+                    if (all.stream().noneMatch(photo::isSameAs)) {
                         all.add(photo);
                     }
-                    if (all.size() > PHOTOS_MAX) {
+                    if (all.size() > Photos.MAX) {
                         throw new ProblemException(
                                 ProductProblem.TOO_MANY_PHOTOS,
-                                "A wine can have " + PHOTOS_MAX + " photos. Remove one first");
+                                "A wine can have " + Photos.MAX + " photos. Remove one first");
                     }
                     return all;
                 });
@@ -189,10 +186,6 @@ class PhotoController {
                         change.apply(
                                 photos.lock(productId)
                                         .orElseThrow(() -> ProductProblem.notFound(id)))));
-    }
-
-    private static boolean isSame(Photo one, Photo other) {
-        return Arrays.equals(one.content(), other.content());
     }
 
     private static ProblemException noSuchPhoto() {

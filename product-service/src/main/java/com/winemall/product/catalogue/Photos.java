@@ -15,6 +15,9 @@ import org.springframework.transaction.annotation.Transactional;
 @Repository
 class Photos {
 
+    /// The number of photos that a product can have.
+    static final int MAX = 8;
+
     private final CatalogueEntries entries;
     private final ProductPhotos rows;
     private final IdGenerator ids;

@@ -321,7 +321,7 @@ class ImportController {
                 "priceFactor");
     }
 
-    private static ProblemException notFound(UUID id) {
+    static ProblemException notFound(UUID id) {
         return new ProblemException(
                 CommonProblem.NOT_FOUND, "There is no import with the id " + id);
     }

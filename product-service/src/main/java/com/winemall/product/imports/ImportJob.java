@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// @param drafts new wines that were held back, and are still drafts
 /// @param undone wines that were deleted again, or have their former values back
 /// @param kept wines that could not be undone
+/// @param photos addresses of photos that it has taken on; their downloads go on after `endedAt`
 /// @param endedAt absent while the import is stored, published or undone
 record ImportJob(
         UUID id,
@@ -23,6 +24,7 @@ record ImportJob(
         int drafts,
         int undone,
         int kept,
+        int photos,
         Instant startedAt,
         @Nullable Instant endedAt) {
 

@@ -2,6 +2,8 @@ package com.winemall.product.imports;
 
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
+import com.winemall.contracts.ProductId;
+import com.winemall.product.catalogue.PhotoDownloads;
 import com.winemall.product.catalogue.WineStatus;
 import com.winemall.product.imports.ImportJob.Status;
 import com.winemall.product.imports.PlannedRow.Outcome;
@@ -39,7 +41,8 @@ class ImportJobs implements PollingJob {
             id, status, waiting, created, changed, unchanged, left_out, undone, kept, started_at, ended_at,
             (select count(*)::integer from product_import_wine w
              where w.import_id = product_import.id and w.held_back
-               and (select p.status from product p where p.id = w.product_id) = 'DRAFT') as drafts
+               and (select p.status from product p where p.id = w.product_id) = 'DRAFT') as drafts,
+            (select count(*)::integer from photo_download d where d.import_id = product_import.id) as photos
             """;
 
     /// The timer holds this advisory lock while it stores a batch. PostgreSQL then grants the lock
@@ -49,6 +52,7 @@ class ImportJobs implements PollingJob {
 
     private final ImportedWines imported;
     private final ImportReversal reversal;
+    private final PhotoDownloads photos;
     private final JdbcClient jdbc;
     private final ImportWriter writer;
     private final JsonMapper json;
@@ -58,6 +62,7 @@ class ImportJobs implements PollingJob {
     ImportJobs(
             ImportedWines imported,
             ImportReversal reversal,
+            PhotoDownloads photos,
             JdbcClient jdbc,
             ImportWriter writer,
             JsonMapper json,
@@ -65,6 +70,7 @@ class ImportJobs implements PollingJob {
             Clock clock) {
         this.imported = imported;
         this.reversal = reversal;
+        this.photos = photos;
         this.jdbc = jdbc;
         this.writer = writer;
         this.json = json;
@@ -101,7 +107,8 @@ class ImportJobs implements PollingJob {
 
     /// Call [#takeTurn] first.
     @Transactional(propagation = Propagation.MANDATORY)
-    public ImportJob add(List<PlannedRow> planned, boolean asDrafts) {
+    public ImportJob add(
+            List<PlannedRow> planned, Map<ProductId, List<String>> addresses, boolean asDrafts) {
         jdbc.sql(
                         """
                         delete from product_import
@@ -141,11 +148,12 @@ class ImportJobs implements PollingJob {
                     .param("steps", json.writeValueAsString(batch))
                     .update();
         }
+        photos.add(job.id(), addresses);
         log.atInfo()
                 .addKeyValue("importId", job.id())
                 .addKeyValue("rows", planned.size())
                 .log("import of wines started");
-        return job;
+        return find(job.id()).orElseThrow();
     }
 
     /// Returns the imports that are kept, the newest first.
@@ -217,6 +225,9 @@ class ImportJobs implements PollingJob {
                     jdbc.sql("delete from product_import_batch where import_id = :id")
                             .param("id", id)
                             .update();
+                    if (job.status() != Status.PUBLISHING) {
+                        photos.cancel(id);
+                    }
                     end(job, job.statusAtRest());
                 });
     }
@@ -314,6 +325,9 @@ class ImportJobs implements PollingJob {
     }
 
     private void undoNextBatch(Work job) {
+        if (photos.undoNext(job.id())) {
+            return;
+        }
         var batch = reversal.undoNext(job.id(), job.wines());
         jdbc.sql(
                         "update product_import set undone = undone + :undone, kept = kept + :kept where id = :id")

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 /// What an import of a list of wines would do.
 ///
 /// @param withoutSize the new wines that get 750 ml because nothing states their size
+/// @param withPhotos the wines for which the file has addresses of photos
 /// @param examples the first rows that add a wine, and the first that change one
 /// @param remarked all rows that have faults or warnings
 record ImportPreview(
@@ -18,6 +19,7 @@ record ImportPreview(
         int unchanged,
         int leftOut,
         int withoutSize,
+        int withPhotos,
         List<ExampleRow> examples,
         List<RemarkedRow> remarked,
         List<ColumnReading> readings) {
@@ -47,6 +49,7 @@ record ImportPreview(
                 PlannedRow.count(planned, Outcome.UNCHANGED),
                 PlannedRow.count(planned, Outcome.LEFT_OUT),
                 (int) planned.stream().filter(PlannedRow::assumesSize).count(),
+                PhotoColumn.addresses(list.file(), planned).size(),
                 Stream.concat(
                                 examples(planned, Outcome.CREATED, NEW_WINES_MAX),
                                 examples(planned, Outcome.CHANGED, CHANGES_MAX))

@@ -39,7 +39,12 @@ class ImportProducts {
     /// @return empty if another import is running
     @Transactional(propagation = Propagation.MANDATORY)
     public Optional<ImportJob> start(WineList list, boolean asDrafts) {
-        return jobs.takeTurn() ? Optional.of(jobs.add(plan(list), asDrafts)) : Optional.empty();
+        if (!jobs.takeTurn()) {
+            return Optional.empty();
+        }
+        var planned = plan(list);
+        return Optional.of(
+                jobs.add(planned, PhotoColumn.addresses(list.file(), planned), asDrafts));
     }
 
     /// Stores all rows. If the result is a refusal, the caller has to roll the transaction back.

@@ -145,7 +145,7 @@ class ImportedWines {
                               select product_id, 3, 'STOCK_CHANGED' from wine join stock_movement using (product_id)
                               where kind <> 'INITIAL'
                               union all
-                              select product_id, 4, 'EDITED' from wine join product_photo using (product_id)
+                              select product_id, 4, 'EDITED' from wine join uploaded_photo using (product_id)
                              ) used (product_id, rank, reason)
                         order by product_id, rank
                         """)

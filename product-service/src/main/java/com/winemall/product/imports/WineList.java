@@ -115,6 +115,7 @@ final class WineList {
     private static boolean isOnlyForPicture(MappedFile.Row row) {
         return WineListLayout.LAYOUT.fields().stream()
                 .map(ImportField::name)
+                .filter(field -> !field.equals(PhotoColumn.FIELD))
                 .allMatch(field -> field.equals(HANDLE) || row.get(field).isEmpty());
     }
 

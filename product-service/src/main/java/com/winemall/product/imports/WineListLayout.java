@@ -31,11 +31,13 @@ final class WineListLayout {
     /// A longer cell is a description, and speaks for no other field.
     private static final int VALUE_LENGTH_MAX = 120;
 
-    /// For programs, which see no preview in which they could notice a wrong guess.
+    /// For programs, which see no preview in which they could notice a wrong guess. Their import
+    /// has no job in the background, and so no photos.
     static final ImportLayout BY_TITLES =
             new ImportLayout(
                     "wines",
                     titles().entrySet().stream()
+                            .filter(it -> !it.getKey().equals(PhotoColumn.FIELD))
                             .map(it -> field(it.getKey(), it.getValue()))
                             .toList(),
                     false);
@@ -43,7 +45,9 @@ final class WineListLayout {
     static final ImportLayout LAYOUT =
             new ImportLayout(
                     "wines",
-                    BY_TITLES.fields().stream().map(WineListLayout::withEvidence).toList(),
+                    titles().entrySet().stream()
+                            .map(it -> withEvidence(field(it.getKey(), it.getValue())))
+                            .toList(),
                     false);
 
     private WineListLayout() {}

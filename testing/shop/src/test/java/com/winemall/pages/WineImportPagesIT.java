@@ -7,12 +7,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.ColorScheme;
+import com.sun.net.httpserver.HttpServer;
 import com.winemall.shop.Wine;
+import java.awt.image.BufferedImage;
+import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import javax.imageio.ImageIO;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -198,6 +203,36 @@ class WineImportPagesIT extends ConsoleTest {
 
         assertThat(latest).containsText("Not undone: Description.");
         assertThat(merchant.read(wine.path()).get("price").asLong()).isEqualTo(Wine.PRICE);
+    }
+
+    @Test
+    void a_known_wine_gets_its_photo_and_one_that_fails_is_explained() throws IOException {
+        var wine = merchant.addWine(1);
+        var host = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        host.createContext(
+                "/label.png",
+                exchange -> {
+                    try (exchange) {
+                        exchange.sendResponseHeaders(200, 0);
+                        var label = new BufferedImage(30, 90, BufferedImage.TYPE_INT_RGB);
+                        ImageIO.write(label, "png", exchange.getResponseBody());
+                    }
+                });
+        host.start();
+        merchant.afterTest(() -> host.stop(0));
+        chooseFile(
+                "id,Images\n%1$s,\"%2$s/label.png, %2$s/back-label.png\"\n"
+                        .formatted(wine.id(), "http://127.0.0.1:" + host.getAddress().getPort()));
+        button("Show the preview").click();
+        startImport("Import the photos");
+        var latest = page.locator(".import-job").first();
+
+        assertThat(latest).containsText("1 photo was downloaded. 1 photo could not be downloaded.");
+        assertThat(latest).containsText("The server answered with status 404");
+        assertThat(link(titleOf(wine))).isVisible();
+        assertThat(merchant.read(wine.path()).get("photos")).hasSize(1);
+        assertThat(Accessibility.faults(page, address, List.of(PAGE), "en", ColorScheme.LIGHT))
+                .isEmpty();
     }
 
     private void chooseFile(String text) {

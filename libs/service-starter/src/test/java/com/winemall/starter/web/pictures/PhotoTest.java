@@ -57,6 +57,35 @@ class PhotoTest {
         assertRefused(file, "at most 4000000 pixels");
     }
 
+    @Test
+    void an_original_is_scaled_down_as_the_console_does_it() throws IOException {
+        var photo = Photo.scaledDown(file("png", 1_002, 4_000));
+
+        var published = ImageIO.read(new ByteArrayInputStream(photo.content()));
+        assertThat(photo.type()).isEqualTo("image/jpeg");
+        assertThat(published.getWidth()).isEqualTo(353);
+        assertThat(published.getHeight()).isEqualTo(1_408);
+    }
+
+    @Test
+    void a_transparent_background_stays_transparent() throws IOException {
+        var file = new ByteArrayOutputStream();
+        ImageIO.write(new BufferedImage(30, 90, BufferedImage.TYPE_INT_ARGB), "png", file);
+
+        var photo = Photo.scaledDown(file.toByteArray());
+
+        assertThat(ImageIO.read(new ByteArrayInputStream(photo.content())).getRGB(0, 0)).isZero();
+    }
+
+    @Test
+    void an_original_has_a_limit_of_pixels_too() throws IOException {
+        var file = file("png", 4_200, 4_200);
+
+        assertThatExceptionOfType(ProblemException.class)
+                .isThrownBy(() -> Photo.scaledDown(file))
+                .withMessageContaining("at most 17000000 pixels");
+    }
+
     private static void assertRefused(byte[] file, String reason) {
         assertThatExceptionOfType(ProblemException.class)
                 .isThrownBy(() -> Photo.of(file))

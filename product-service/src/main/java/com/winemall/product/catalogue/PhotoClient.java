@@ -1,0 +1,105 @@
+package com.winemall.product.catalogue;
+
+import com.winemall.starter.outbound.CallResult.Answered;
+import com.winemall.starter.outbound.CallResult.Unanswered;
+import com.winemall.starter.outbound.GuardedClient;
+import com.winemall.starter.web.ProblemException;
+import com.winemall.starter.web.pictures.Photo;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/// Downloads a photo from an allowed address, and checks it like an uploaded one.
+@Component
+class PhotoClient implements AutoCloseable {
+
+    static final int CALLS_MAX = 6;
+    static final int BYTES_MAX = 8 * 1024 * 1024;
+
+    private static final Set<Integer> REDIRECTS = Set.of(301, 302, 303, 307, 308);
+
+    /// Many hosts convert a picture to WebP for a client that accepts any type.
+    private static final Map<String, String> HEADERS = Map.of("Accept", "image/jpeg, image/png");
+
+    private final GuardedClient http;
+
+    /// Photos are decoded one at a time, which limits their memory. A virtual thread would keep its
+    /// carrier from the orders meanwhile.
+    private final ExecutorService decoder =
+            Executors.newSingleThreadExecutor(
+                    Thread.ofPlatform().name("photo-decoder").daemon().factory());
+
+    PhotoClient(PhotoSettings settings) {
+        this.http = new GuardedClient("photo", settings.privateNetworks(), CALLS_MAX);
+    }
+
+    /// @param timeout for the whole download, with its redirects
+    Result download(String address, Duration timeout) {
+        var url = PhotoAddresses.parse(address);
+        if (url.isEmpty()) {
+            return new Failed(PhotoFailure.NOT_AN_ADDRESS);
+        }
+        var limits = new GuardedClient.Limits(timeout, BYTES_MAX + 1, REDIRECTS);
+        return switch (http.get(secured(url.get()), HEADERS, limits)) {
+            case Answered answer -> read(answer);
+            case Unanswered.ADDRESS_NOT_ALLOWED -> new Failed(PhotoFailure.ADDRESS_NOT_ALLOWED);
+            case Unanswered.TIMED_OUT -> new Failed(PhotoFailure.TIMED_OUT);
+            case Unanswered.UNREACHABLE -> new Failed(PhotoFailure.UNREACHABLE);
+        };
+    }
+
+    /// Old lists name plain HTTP for hosts that have long had HTTPS, so that is tried instead.
+    URI secured(URI url) {
+        return http.allows(url.toString())
+                ? url
+                : URI.create(url.toString().replaceFirst("^http:", "https:"));
+    }
+
+    private Result read(Answered answer) {
+        if (answer.status() != 200) {
+            return new Failed(PhotoFailure.REFUSED, answer.status());
+        }
+        if (answer.body().length > BYTES_MAX) {
+            return new Failed(PhotoFailure.TOO_LARGE);
+        }
+        return CompletableFuture.supplyAsync(() -> decode(answer.body()), decoder).join();
+    }
+
+    private static Result decode(byte[] file) {
+        try {
+            return new Downloaded(Photo.scaledDown(file));
+        } catch (ProblemException _) {
+            return new Failed(PhotoFailure.UNREADABLE);
+        }
+    }
+
+    @Override
+    public void close() {
+        http.close();
+        decoder.shutdown();
+    }
+
+    sealed interface Result {}
+
+    record Downloaded(Photo photo) implements Result {}
+
+    /// @param httpStatus present for `REFUSED`
+    record Failed(PhotoFailure reason, @Nullable Integer httpStatus) implements Result {
+
+        Failed(PhotoFailure reason) {
+            this(reason, null);
+        }
+
+        boolean isTransient() {
+            return httpStatus == null
+                    ? reason == PhotoFailure.UNREACHABLE || reason == PhotoFailure.TIMED_OUT
+                    : httpStatus == 408 || httpStatus == 429 || httpStatus >= 500;
+        }
+    }
+}

@@ -1,0 +1,16 @@
+package com.winemall.product.catalogue;
+
+/// Why a photo that an import has named was not stored.
+public enum PhotoFailure {
+    NOT_AN_ADDRESS,
+    ADDRESS_NOT_ALLOWED,
+    UNREACHABLE,
+    TIMED_OUT,
+    /// The host has answered with another status than 200.
+    REFUSED,
+    TOO_LARGE,
+    UNREADABLE,
+    TOO_MANY_PHOTOS,
+    /// The service was stopped or has failed during the last attempt.
+    INTERRUPTED
+}
