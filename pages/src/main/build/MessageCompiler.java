@@ -170,7 +170,7 @@ public final class MessageCompiler {
 
         private String placeholder(ArgNode node) {
             return switch (node.getArgType()) {
-                case NONE -> value(node, "string | number");
+                case NONE -> value(node, "string");
                 case SIMPLE -> number(node);
                 case SELECT -> variants(node, value(node, "string | boolean"));
                 case PLURAL, SELECTORDINAL -> variants(node, value(node, NUMBER));

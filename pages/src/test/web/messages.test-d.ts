@@ -11,3 +11,6 @@ messages.units({ count: 2 });
 
 // @ts-expect-error: a plural needs a number
 messages.bottles({ count: "two" });
+
+// @ts-expect-error: a count must not hide in a plain placeholder
+messages.photoOf({ wine: 2 });

@@ -37,7 +37,7 @@ const parse = (message, language) =>
   new IntlMessageFormat(message, language, {}, { ignoreTag: true });
 
 /** The types of FormatJS's elements. */
-const [ARGUMENT, NUMBER, POUND] = [1, 2, 7];
+const [LITERAL, ARGUMENT, NUMBER, PLURAL, POUND] = [0, 1, 2, 6, 7];
 
 /** The names of the values that a message prints, unlike those that only choose a variant. */
 const printedIn = (elements, count) =>
@@ -46,6 +46,58 @@ const printedIn = (elements, count) =>
     if (type === POUND) return count;
     return Object.values(options).flatMap((option) => printedIn(option.value, value));
   });
+
+/**
+ * Words that may follow a number without a plural, because they are the same after 1 as after 2.
+ * No noun and no verb belongs here.
+ */
+const INVARIABLE = {
+  en: /^(after|and|at|back|done|for|from|in|more|not|of|or|to|too|left|found|missing|paid|sold|taken|written|\w+ed|g|s|min|MB)$/,
+  fr: /^(à|après|au|avec|dans|de|en|et|ou|par|pour|sur|g|s|min|Mo)$/,
+};
+
+const variantsOf = ({ options = {} }) => Object.values(options).map((option) => option.value);
+const elementsIn = (elements) =>
+  elements.flatMap((it) => [it, ...variantsOf(it).flatMap(elementsIn)]);
+
+/** Returns each printed value that a word follows, as its name and that word. */
+const wordsAfterValues = (elements, count, following = "") =>
+  elements.flatMap((it, index) => {
+    const next = elements[index + 1];
+    const rest = next ? (next.type === LITERAL ? next.value : "") : following;
+    if (it.options)
+      return variantsOf(it).flatMap((variant) =>
+        wordsAfterValues(variant, it.type === PLURAL ? it.value : count, rest),
+      );
+    const word = rest.match(/^\s(\p{L}+)/u)?.[1];
+    return it.type !== LITERAL && word ? [[it.type === POUND ? count : it.value, word]] : [];
+  });
+
+/** Returns the counts of a message that stand before a word, but have no form for 1. */
+function countsWithoutPlural(message, language, original = message) {
+  const ast = parse(message, language).getAst();
+  const numbers = elementsIn(parse(original, "en").getAst())
+    .filter(({ type }) => type === NUMBER || type === PLURAL)
+    .map(({ value }) => value);
+  const inflected = elementsIn(ast)
+    .filter(({ type, options }) => type === PLURAL && (options.one || options["=1"]))
+    .map(({ value }) => value);
+  return wordsAfterValues(ast)
+    .filter(([name]) => numbers.includes(name) && !inflected.includes(name))
+    .filter(([, word]) => !INVARIABLE[language]?.test(word))
+    .map(([name, word]) => `{${name}} ${word}`);
+}
+
+test.each([
+  ["{count, number} bottles", ["{count} bottles"]],
+  ["{count, plural, =0 {None} other {# bottles}}", ["{count} bottles"]],
+  ["{count, plural, =0 {No} other {#}} bottles", ["{count} bottles"]],
+  ["{pack, plural, =1 {One} other {All {count, number} are taken}}", ["{count} are"]],
+  ["{count, plural, one {# bottle} other {# bottles}} of {wine} today", []],
+  ["{count, number} in the queue", []],
+])("the counts without a plural in %s are %j", (message, counts) => {
+  expect(countsWithoutPlural(message, "en")).toEqual(counts);
+});
 
 /** Gives every placeholder the same value, except those in `others`. */
 const values = (value, others = {}) =>
@@ -95,6 +147,18 @@ describe.each(Object.keys(ownNames))("the messages in %s", (language) => {
       });
 
     expect(lost).toEqual([]);
+  });
+
+  // The compiler's types keep a number out of a plain `{name}`, so English names all counts.
+  test("have a plural form for each count", () => {
+    const hasPlurals = new Intl.PluralRules(language).resolvedOptions().pluralCategories.length > 1;
+    const faults = messages
+      .filter(([key]) => hasPlurals && english.has(key) && !key.startsWith("first.won."))
+      .flatMap(([key, message]) =>
+        countsWithoutPlural(message, language, english.get(key)).map((it) => `${key}: ${it}`),
+      );
+
+    expect(faults).toEqual([]);
   });
 
   test("are compiled to what FormatJS makes of them", () => {

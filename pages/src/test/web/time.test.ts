@@ -34,7 +34,19 @@ test("a deadline names its day unless that is today in the shop's zone", async (
   vi.setSystemTime("2026-12-03T14:00:00Z");
 
   expect(deadline("2026-12-03T14:59:00Z")).toBe("23:59");
-  expect(deadline("2026-12-03T15:00:00Z")).toMatch(/^Friday,? 4 December 00:00$/);
+  expect(deadline("2026-12-03T15:00:00Z")).toMatch(/^Friday,? 4 December, 00:00$/);
+});
+
+test.each([
+  ["en", "1 February, 14:01", "21 February, 14:01"],
+  ["fr", "1er février à 14:01", "21 février à 14:01"],
+  ["ko", "2월 1일 14:01", "2월 21일 14:01"],
+])("a day and a time are written as %s writes them", async (language, first, other) => {
+  openPage({}, language);
+  const { day, dayAndTime } = await format();
+
+  expect(dayAndTime("2027-02-01T05:01:00Z", day)).toBe(first);
+  expect(dayAndTime("2027-02-21T05:01:00Z", day)).toBe(other);
 });
 
 test.each([

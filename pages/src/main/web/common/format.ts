@@ -17,7 +17,8 @@ const dates = (options: Intl.DateTimeFormatOptions) => {
   let format: Intl.DateTimeFormat | undefined;
   return (at: string | number) => {
     format ??= new Intl.DateTimeFormat(locale, { timeZone, hourCycle: "h23", ...options });
-    return format.format(new Date(at));
+    // `Intl` does not know that French writes "1er février".
+    return format.format(new Date(at)).replace(/\b1(?= \D)/, messages.firstOfMonth);
   };
 };
 
@@ -58,8 +59,9 @@ export const milliseconds = dates({
 export const longDay = dates({ weekday: "long", month: "long", day: "numeric" });
 /** 4 December */
 export const day = dates({ month: "long", day: "numeric" });
-/** Friday 4 December, 14:09 */
-export const dayAndTime = (at: string) => `${longDay(at)}, ${time(at)}`;
+/** Friday 4 December, 14:09; or with another format of the day */
+export const dayAndTime = (at: string, dayOf = longDay) =>
+  messages.dayAndTime({ day: dayOf(at), time: time(at) });
 /** 4 December 2026 */
 export const date = dates({ year: "numeric", month: "long", day: "numeric" });
 /** Fri */
@@ -67,9 +69,8 @@ export const weekday = dates({ weekday: "short" });
 /** Whether two times are on the same day in the shop's zone. */
 export const isSameDay = (a: string | number, b: string | number) => longDay(a) === longDay(b);
 
-/** Formats a time of today as "14:09", and any other as "Friday 4 December 14:09". */
-export const deadline = (at: string) =>
-  isSameDay(at, now()) ? time(at) : `${longDay(at)} ${time(at)}`;
+/** Formats a time of today as "14:09", and any other as "Friday 4 December, 14:09". */
+export const deadline = (at: string) => (isSameDay(at, now()) ? time(at) : dayAndTime(at));
 
 /** Formats a duration, rounded down, such as "10 minutes", "24 hours" or "3 days". */
 export function duration(seconds: number) {

@@ -1,6 +1,6 @@
 import { messages } from "../messages";
 import type { SaleEvent } from "./api";
-import { day, time } from "./format";
+import { day, dayAndTime } from "./format";
 
 /** Says which accounts may enter a release, unless all may. */
 export function WhoMayEnter({ event }: { event: SaleEvent }) {
@@ -10,7 +10,7 @@ export function WhoMayEnter({ event }: { event: SaleEvent }) {
       {messages.release.limited({
         bought: !!boughtBefore,
         hasDate: !!confirmedBefore,
-        date: confirmedBefore ? `${day(confirmedBefore)} ${time(confirmedBefore)}` : "",
+        date: confirmedBefore ? dayAndTime(confirmedBefore, day) : "",
       })}
     </p>
   ) : null;
@@ -24,7 +24,7 @@ export const Tiers = ({ event: { tiers, items }, pack }: { event: SaleEvent; pac
         <p class="soft">
           {messages.release.tier({
             who: groupId ? "group" : grade === "VIP" ? "vip" : "all",
-            when: `${day(opensAt)} ${time(opensAt)}`,
+            when: dayAndTime(opensAt, day),
             // The quantity is that of the first wine.
             count: items?.[1] ? 0 : (quantity ?? 0),
             pack,

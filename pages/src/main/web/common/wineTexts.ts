@@ -1,12 +1,17 @@
 import type { Wine } from "./api";
+import { number } from "./format";
 import { language, localized, translationOf, translations } from "./language";
 
+/** A stored title ends in a size such as "1.5 L", which French writes with a comma. */
+const withLocalSize = (title: string) =>
+  title.replace(/\d\.\d+(?= L$)/, (litres) => number(+litres));
+
 /** Returns the title that product-service builds from producer, name, vintage and size. */
-export const titleOf = (wine: Wine) => translationOf(wine, "title") ?? wine.title;
+export const titleOf = (wine: Wine) => withLocalSize(translationOf(wine, "title") ?? wine.title);
 
 /** The title that the wine had when it was ordered. It is empty until the stock is reserved. */
 export const orderedTitleOf = (line: { name?: string }) =>
-  translationOf(line, "name") ?? line.name ?? "";
+  withLocalSize(translationOf(line, "name") ?? line.name ?? "");
 
 export const producerOf = (wine: Wine) => translationOf(wine, "producer") ?? wine.producer;
 

@@ -4,7 +4,7 @@ import { apiPath } from "../../common/apiPath";
 import { Change } from "../../common/Change";
 import { CurrentPassword } from "../../common/CurrentPassword";
 import type { Fields } from "../../common/Field";
-import { date, time } from "../../common/format";
+import { date, dayAndTime } from "../../common/format";
 import { call } from "../../common/session";
 import { useLoaded } from "../../common/useLoaded";
 import { accountTexts } from "../../messages/later";
@@ -12,7 +12,7 @@ import { browserOf, deviceOf } from "./userAgent";
 
 const text = accountTexts.logins;
 
-const when = (at: string) => `${date(at)}, ${time(at)}`;
+const when = (at: string) => dayAndTime(at, date);
 
 const nameOf = ({ userAgent = "" }: Api["Login"]) =>
   [browserOf(userAgent), deviceOf(userAgent)].filter(Boolean).join(", ") || text.unknown;

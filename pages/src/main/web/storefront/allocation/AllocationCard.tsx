@@ -111,7 +111,7 @@ function Take({ allocation, reload, pack }: Props & { pack: number }) {
   return (
     <>
       <p class="soft" role="status">
-        {declined ? text.declined : text.noHurry}{" "}
+        {declined ? text.declined : text.noHurry({ count: left })}{" "}
         {minimum > 1 && offerTexts.minimum({ count: minimum * pack })}
       </p>
       <div class="row">

@@ -83,7 +83,9 @@ function Shares({ allocation, reload, isPaid }: Props & { isPaid: boolean }) {
     <>
       {canTake && (
         <p class="soft" role="status">
-          {hasDeclined ? text.declined : text.noHurry}
+          {hasDeclined
+            ? text.declined
+            : text.noHurry({ count: items.reduce((sum, it) => sum + it.limit, 0) })}
         </p>
       )}
       <OfferedWines items={items} choice={canTake ? choice : undefined}>

@@ -38,7 +38,7 @@ export function BallotRules({ event, ballot }: { event: SaleEvent; ballot: Ballo
           text.timeToPay({ window: duration(secondsOf(event.paymentWindow)) })}
       </p>
       <p>{text.promised}</p>
-      <p>{ballot.beacon ? text.beacon({ round: ballot.beacon.round }) : text.noBeacon}</p>
+      <p>{ballot.beacon ? text.beacon({ round: String(ballot.beacon.round) }) : text.noBeacon}</p>
       {hash && (
         <p class="soft hash">
           {text.hash} <code>{hash}</code>

@@ -70,7 +70,7 @@ function OneWine({ event, reload }: { event: SaleEvent; reload: () => Promise<vo
           <p class="stock">
             <b>{number(isUpcoming ? event.quantity : event.remaining)}</b>{" "}
             {isUpcoming
-              ? text.units({ pack: wine.packSize })
+              ? text.units({ count: event.quantity, pack: wine.packSize })
               : messages.left({ pack: wine.packSize })}
           </p>
         </div>

@@ -47,7 +47,7 @@ export function Facts({ of: wine }: { of: Wine }) {
     [text.grapes, grapes.join(", ")],
     [text.vintage, wine.vintage ?? (wine.nonVintage && text.severalYears)],
     [text.size, sizeOf(wine)],
-    [text.alcohol, wine.abv !== null && `${wine.abv}%`],
+    [text.alcohol, wine.abv !== null && messages.percent({ percent: wine.abv })],
   ];
   return (
     <>

@@ -16,8 +16,8 @@ export function FoodFacts({ of: wine }: { of: Wine }) {
     .join(" / ");
   const nutrition = [
     energy && text.energy({ energy }),
-    carbohydrate !== null && text.carbohydrate({ grams: number(carbohydrate) }),
-    sugars !== null && text.sugars({ grams: number(sugars) }),
+    carbohydrate !== null && text.carbohydrate({ grams: carbohydrate }),
+    sugars !== null && text.sugars({ grams: sugars }),
     carbohydrate !== null && text.negligible,
   ].filter(Boolean);
   const facts = [

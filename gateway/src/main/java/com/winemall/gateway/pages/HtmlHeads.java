@@ -6,6 +6,7 @@ import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.Gtin;
 import com.winemall.settings.Look;
 import com.winemall.settings.Messages;
+import com.winemall.settings.WineTitles;
 import java.math.BigDecimal;
 import java.net.URI;
 import java.time.Instant;
@@ -174,7 +175,7 @@ class HtmlHeads {
     /// @param lead the beginning of the description
     private HtmlHead head(
             String key, PageAddress address, JsonNode wine, ObjectNode offer, String lead) {
-        var name = inLanguage(address, wine, "title");
+        var name = WineTitles.withLocalSize(inLanguage(address, wine, "title"), language(address));
         var description = inLanguage(address, wine, "description");
         if (description.isBlank()) {
             description = TEXTS.get(language(address), key + ".description", name);

@@ -1,9 +1,14 @@
 package com.winemall.settings;
 
+import static java.time.temporal.ChronoField.DAY_OF_MONTH;
+
 import com.winemall.contracts.Language;
 import com.winemall.contracts.LocalizedText;
 import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
 import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +20,8 @@ import org.springframework.context.support.ResourceBundleMessageSource;
 public final class Messages {
 
     static final Messages FORMATS = named("formats");
+
+    private static final Pattern DAY_BEFORE_MONTH = Pattern.compile("\\bd(?= MMM)");
 
     private final ResourceBundleMessageSource source = new ResourceBundleMessageSource();
 
@@ -37,7 +44,7 @@ public final class Messages {
     public String get(Language language, String key, Object... arguments) {
         var values =
                 Stream.of(arguments)
-                        .map(it -> it instanceof LocalizedText text ? text.in(language) : it)
+                        .map(it -> it instanceof LocalizedText text ? WineTitles.withLocalSize(text.in(language), language) : it)
                         .toArray();
         return source.getMessage(key, values, language.locale());
     }
@@ -61,7 +68,14 @@ public final class Messages {
 
     /// Returns the formatter for a text that is a pattern of [DateTimeFormatter].
     public DateTimeFormatter datePattern(Language language, String key) {
-        return DateTimeFormatter.ofPattern(get(language, key), language.locale());
+        var parts = DAY_BEFORE_MONTH.split(get(language, key), 2);
+        var format = new DateTimeFormatterBuilder().appendPattern(parts[0]);
+        if (parts.length == 2) {
+            // No pattern can express "1er février". A day without a text is printed as a number.
+            format.appendText(DAY_OF_MONTH, Map.of(1L, FORMATS.get(language, "firstOfMonth")))
+                    .appendPattern(parts[1]);
+        }
+        return format.toFormatter(language.locale());
     }
 
     @Nullable String find(Locale locale, String key) {

@@ -8,10 +8,12 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.text.MessageFormat;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,6 +25,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 class MessageFilesTest {
 
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\d+)");
+
+    /// A placeholder has no type, so a count is known by the plural noun after it. In English and
+    /// French nearly all of these end in s or x.
+    private static final Pattern BEFORE_PLURAL =
+            Pattern.compile("\\{(\\d+)(?:,number[^}]*)?}\\h+(\\p{Ll}{2,}[sx]|people|are|have|sont|ont)(?!\\p{L})");
+
+    private static final Set<String> NO_PLURALS =
+            Set.of("does", "gives", "has", "was", "après", "dans", "depuis", "dès", "nous", "vous");
 
     /// Only staff read these files, so a language without the console may leave them in English.
     private static final Set<String> FOR_STAFF =
@@ -74,6 +84,28 @@ class MessageFilesTest {
                             .as(key)
                             .doesNotThrowAnyException();
                 });
+    }
+
+    @ParameterizedTest
+    @MethodSource("files")
+    void each_count_has_a_plural_form(File file) throws IOException {
+        var texts = new HashMap<>(read(file));
+        // A repair is offered for all findings at once only if there are several.
+        texts.keySet().removeIf(key -> file.getName().startsWith("lost-") && key.endsWith(".all"));
+
+        assertThat(texts)
+                .allSatisfy((key, text) ->
+                        assertThat(countsWithoutChoice(text))
+                                .as("%s: write {0} {0,choice,0#days|1#day|1<days}", key)
+                                .isEmpty());
+    }
+
+    @Test
+    void a_count_is_found_unless_a_choice_depends_on_it() {
+        assertThat(countsWithoutChoice("{0} has {1,number} orders of {2} {2,choice,1#day|1<days}"))
+                .containsExactly("{1,number} orders");
+        assertThat(countsWithoutChoice("{0,choice,1#1 bottle|1<{0} bottles} in {1} days"))
+                .containsExactly("{1} days");
     }
 
     @ParameterizedTest
@@ -154,6 +186,16 @@ class MessageFilesTest {
     private static boolean hasConsole(Language language) throws IOException {
         var texts = new File("../../pages/src/main/web/messages/" + language + "/console.json");
         return texts.isFile() && Files.readString(texts.toPath()).contains("\"writtenIn\"");
+    }
+
+    private static List<String> countsWithoutChoice(String text) {
+        return BEFORE_PLURAL
+                .matcher(text)
+                .results()
+                .filter(it -> !NO_PLURALS.contains(it.group(2)))
+                .filter(it -> !text.contains("{" + it.group(1) + ",choice,"))
+                .map(MatchResult::group)
+                .toList();
     }
 
     private static Set<String> placeholders(String text) {

@@ -113,7 +113,12 @@ public sealed interface NoticeMail extends MailContent {
             LocalizedText title,
             Amount price,
             Amount perLitre,
-            @Nullable Integer packSize) {}
+            @Nullable Integer packSize) {
+
+        public @Nullable Quantity pack() {
+            return Quantity.ofBottles(packSize);
+        }
+    }
 
     /// The accounts that a release admits. An account needs to meet only one of the conditions.
     record AccountLimits(@Nullable Instant confirmedBefore, boolean boughtBefore) {}

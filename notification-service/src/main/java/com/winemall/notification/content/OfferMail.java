@@ -64,6 +64,12 @@ public sealed interface OfferMail extends MailContent {
 
         List<Share> shares();
 
+        @Nullable Integer minimumBottles();
+
+        default @Nullable Quantity minimum() {
+            return Quantity.ofBottles(minimumBottles());
+        }
+
         /// Returns null if there are several wines.
         default @Nullable Share only() {
             return shares().size() == 1 ? shares().getFirst() : null;

@@ -12,6 +12,7 @@ import com.winemall.contracts.order.TransferAccount;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.Period;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -233,6 +234,10 @@ public sealed interface OrderMail extends MailContent.AboutOrder {
 
             public Contract {
                 lines = List.copyOf(lines);
+            }
+
+            public Period withdrawalPeriod() {
+                return Period.ofDays(withdrawalDays);
             }
 
             public boolean isDiscounted() {

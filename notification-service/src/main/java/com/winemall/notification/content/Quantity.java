@@ -6,4 +6,9 @@ import org.jspecify.annotations.Nullable;
 /// Units of a wine, which a mail writes as "2 bottles" or as "2 cases of 6 bottles".
 ///
 /// @param packSize the bottles in one unit; null for single bottles
-public record Quantity(Units units, @Nullable Integer packSize) {}
+public record Quantity(Units units, @Nullable Integer packSize) {
+
+    static @Nullable Quantity ofBottles(@Nullable Integer count) {
+        return count == null ? null : new Quantity(new Units(count), null);
+    }
+}

@@ -50,7 +50,7 @@ class OfflinePaymentPagesIT extends ShoppingTest {
         assertThat(page.locator(".status-panel dd").first()).isVisible();
         var order = customer.orderOf(customer.entryIn(release));
         var deadline =
-                DateTimeFormatter.ofPattern("EEEE d MMMM HH:mm", Locale.UK)
+                DateTimeFormatter.ofPattern("EEEE d MMMM, HH:mm", Locale.UK)
                         .format(order.paymentDueAt().atZone(ZoneId.of("Asia/Seoul")));
         assertThat(page.getByText(order.read().get("pickupCode").asString())).isVisible();
         assertThat(page.locator(".status-panel dd"))

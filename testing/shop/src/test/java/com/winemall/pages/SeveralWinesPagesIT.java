@@ -268,7 +268,7 @@ class SeveralWinesPagesIT extends ShoppingTest {
         assertThat(page.locator("main .notice.warning"))
                 .containsText("Two accounts have the same card.");
         assertThat(page.locator("main .notice.warning"))
-                .containsText("We can take the exclusion back until");
+                .containsText("We can reverse the exclusion until");
     }
 
     /// Two customers want the only three bottles of a wine. Each has the page open, because either

@@ -264,7 +264,7 @@ class StorefrontIT extends ShoppingTest {
         open(order);
 
         assertThat(page.getByText("You have 30 hours left."))
-                .containsText(Pattern.compile("Pay by \\w+day,? \\d+ \\w+ \\d\\d:\\d\\d"));
+                .containsText(Pattern.compile("Pay by \\w+day,? \\d+ \\w+, \\d\\d:\\d\\d"));
     }
 
     @Test

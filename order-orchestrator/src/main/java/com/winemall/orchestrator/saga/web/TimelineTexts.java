@@ -4,6 +4,7 @@ import com.winemall.contracts.Language;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.settings.Messages;
 import com.winemall.settings.ShopCurrency;
+import com.winemall.settings.WineTitles;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
@@ -39,7 +40,7 @@ record TimelineTexts(Language language, ZoneId zone, ShopCurrency currency) {
     }
 
     String of(LocalizedText text) {
-        return text.in(language);
+        return WineTitles.withLocalSize(text.in(language), language);
     }
 
     /// Writes won as the pages do, which show these sentences among their own.
