@@ -12,7 +12,6 @@ import com.winemall.contracts.order.TransferAccount;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.Period;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -236,8 +235,8 @@ public sealed interface OrderMail extends MailContent.AboutOrder {
                 lines = List.copyOf(lines);
             }
 
-            public Period withdrawalPeriod() {
-                return Period.ofDays(withdrawalDays);
+            public Days withdrawalPeriod() {
+                return new Days(withdrawalDays);
             }
 
             public boolean isDiscounted() {
