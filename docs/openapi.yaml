@@ -8368,6 +8368,81 @@ paths:
       - Import
       x-roles:
       - ADMIN
+  /api/products/imports/drafts:
+    get:
+      description: |-
+        An import with `guided=true` keeps a row that lacks something as a draft. It is not a wine until it is complete, so no other call finds it. Its `remarks` with `fault` name the fields that it lacks. The answer has the first 10,000 drafts.
+
+        **Roles:** `ADMIN`.
+      operationId: importDraftAll
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ImportDrafts"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: List the incomplete drafts of imports
+      tags:
+      - ImportDraft
+      x-roles:
+      - ADMIN
+  /api/products/imports/drafts/completion:
+    post:
+      description: |-
+        Each of up to 200 drafts gets those of the values that it lacks, and keeps what its file has stated. `price` is in minor units. A draft that then lacks nothing becomes a wine with the same id. That wine has the status `DRAFT`, unless `publish` is true and its file does not hide it. Unknown ids are left out, so the call can be repeated.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 409 `IMPORT_RUNNING`.
+      operationId: importDraftComplete
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/DraftCompletion"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/CompletedDrafts"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Complete drafts of imports
+      tags:
+      - ImportDraft
+      x-problem-codes:
+      - 409 IMPORT_RUNNING
+      x-roles:
+      - ADMIN
+  /api/products/imports/drafts/deletion:
+    post:
+      description: |-
+        The call deletes up to 200 incomplete drafts. Unknown ids are left out.
+
+        **Roles:** `ADMIN`.
+      operationId: importDraftDiscard
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/DraftSelection"
+        required: true
+      responses:
+        "204":
+          description: No Content
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Discard drafts of imports
+      tags:
+      - ImportDraft
+      x-roles:
+      - ADMIN
   /api/products/imports/jobs:
     get:
       description: |-
@@ -8502,6 +8577,12 @@ paths:
           default: ""
       - in: query
         name: asDrafts
+        required: false
+        schema:
+          type: boolean
+          default: false
+      - in: query
+        name: guided
         required: false
         schema:
           type: boolean
@@ -8711,7 +8792,7 @@ paths:
   /api/products/imports/jobs/{id}/remarks:
     get:
       description: |-
-        A row with a fault is left out. These codes are faults:
+        A row with a fault is left out, unless it is `incomplete`. These codes are faults:
 
         - `MISSING`, `INVALID`: the cell is empty or not allowed. `message` says what is allowed.
         - `OTHER_CURRENCY`: the price names another currency, or has decimals in a currency without any, and there is no `priceFactor`.
@@ -8800,7 +8881,7 @@ paths:
       description: |-
         The call changes nothing. `withoutSize` counts the new wines for which 750 ml is assumed. `examples` has the first 100 new wines and the first 1,000 changed ones.
 
-        The body is a file. Its fields are the columns of the shop's own file, with `shopId` for `id`, and some that only complete another field, such as `subregion`. It needs a column for `name`, `shopId`, `sku`, `barcode` or `lwin`. Columns are also guessed from their values, and each attribute of a WooCommerce export gets a column after the file's last. `docs/merchant/wines.md` says how values are read, and how a row is matched to a wine.
+        The body is a file. Its fields are the columns of the shop's own file, with `shopId` for `id`, and some that only complete another field, such as `subregion`. It needs a column for `name`, `shopId`, `sku`, `barcode` or `lwin`. Without `columns`, they are recognised by their titles. Each attribute of a WooCommerce export gets a column after the file's last, and a field such as `price1500` gives a wine of that size. `docs/merchant/wines.md` says how values are read, and how a row is matched to a wine.
 
         The parameters `producer`, `type`, `country`, `bottleMl`, `price` (in minor units), `initialStock` and `forSale` give a value to the new wines whose row has none. `priceFactor` multiplies the file's prices. Unknown parameters are refused. Prices in a file are in major units: `22.99`. They are in minor units if their column has exactly the title `price` and the file has the shop's ids or the column `nonVintage`, as the shop's own file does.
 
@@ -8810,6 +8891,12 @@ paths:
         - `UNIT`: `ML`, `CL` or `L` for sizes, `MAJOR` or `MINOR` for prices, and `PERCENT` or `FRACTION` for alcohol.
         - `PRICE_PER`: `CASE` sells the case that a row names at the row's price, and `BOTTLE` sells single bottles at that price.
         - `WORD`: a value of the field, `NONE` if the `word` says nothing about it, or `SKIP` to leave its rows out.
+
+        With `guided=true`, as the console sends it, a new wine that lacks something is kept as a draft (`GET /api/products/imports/drafts`), which `incomplete` counts. An optional cell that cannot be read is ignored with a warning, and a producer loses the region behind its name. These questions are asked, too:
+
+        - `PRICE_PER` for every file with prices. Its further answer `ALWAYS_CASE` means that each row is a case, and `CASE_SIZE` then asks for the bottles in the cases whose rows do not state them.
+        - `VAT`: `INCLUDED`, or `EXCLUDED` to add the shop's rate if it has one.
+        - `WORD` for the field `heading`, about each row with a single text: a type, `COUNTRY`, `REGION` or `PRODUCER` for the rows below it, or `WINE` if it is no heading. `HEADINGS` answers this for all headings that are not understood.
 
         `GET /api/products/imports/jobs/{id}/remarks` explains the remarks.
 
@@ -8916,6 +9003,12 @@ paths:
         schema:
           type: string
           default: ""
+      - in: query
+        name: guided
+        required: false
+        schema:
+          type: boolean
+          default: false
       requestBody:
         content:
           application/octet-stream:
@@ -15234,6 +15327,22 @@ components:
       - field
       - questions
       - title
+    CompletedDrafts:
+      type: object
+      properties:
+        created:
+          type: integer
+          format: int32
+        duplicates:
+          type: integer
+          format: int32
+        incomplete:
+          type: integer
+          format: int32
+      required:
+      - created
+      - duplicates
+      - incomplete
     Conditions:
       type: object
       properties:
@@ -15947,6 +16056,71 @@ components:
       required:
       - type
       - value
+    DraftCompletion:
+      type: object
+      properties:
+        bottleMl:
+          type: integer
+          format: int32
+          maximum: 30000
+          minimum: 20
+        country:
+          type: string
+          maxLength: 100
+          minLength: 0
+        ids:
+          type: array
+          items:
+            type: string
+            format: uuid
+          maxItems: 200
+          minItems: 1
+        name:
+          type: string
+          maxLength: 200
+          minLength: 0
+        packSize:
+          type: integer
+          format: int32
+          maximum: 99
+          minimum: 1
+        price:
+          type: integer
+          format: int64
+          maximum: 1000000000
+          minimum: 1
+        producer:
+          type: string
+          maxLength: 200
+          minLength: 0
+        publish:
+          type: boolean
+        type:
+          type: string
+          enum:
+          - RED
+          - WHITE
+          - ROSE
+          - SPARKLING
+          - DESSERT
+          - FORTIFIED
+        vintage:
+          type: string
+          pattern: "^(?:(18|19|20)[0-9]{2}|NV)$"
+      required:
+      - ids
+    DraftSelection:
+      type: object
+      properties:
+        ids:
+          type: array
+          items:
+            type: string
+            format: uuid
+          maxItems: 200
+          minItems: 1
+      required:
+      - ids
     EarlierAddress:
       type: object
       properties:
@@ -16870,6 +17044,41 @@ components:
             type: string
       required:
       - parameters
+    ImportDraft:
+      type: object
+      properties:
+        id:
+          type: string
+          format: uuid
+        remarks:
+          type: array
+          items:
+            $ref: "#/components/schemas/ImportRemark"
+        row:
+          type: integer
+          format: int32
+        wine:
+          type: object
+          additionalProperties:
+            type: string
+      required:
+      - id
+      - remarks
+      - row
+      - wine
+    ImportDrafts:
+      type: object
+      properties:
+        drafts:
+          type: array
+          items:
+            $ref: "#/components/schemas/ImportDraft"
+        total:
+          type: integer
+          format: int32
+      required:
+      - drafts
+      - total
     ImportJob:
       type: object
       properties:
@@ -16888,6 +17097,9 @@ components:
         id:
           type: string
           format: uuid
+        incomplete:
+          type: integer
+          format: int32
         kept:
           type: integer
           format: int32
@@ -16923,6 +17135,7 @@ components:
       - created
       - drafts
       - id
+      - incomplete
       - kept
       - leftOut
       - photos
@@ -16944,6 +17157,9 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/ExampleRow"
+        incomplete:
+          type: integer
+          format: int32
         leftOut:
           type: integer
           format: int32
@@ -16968,6 +17184,7 @@ components:
       - changed
       - created
       - examples
+      - incomplete
       - leftOut
       - readings
       - remarked
@@ -21216,6 +21433,9 @@ components:
           - UNIT
           - PRICE_PER
           - WORD
+          - VAT
+          - CASE_SIZE
+          - HEADINGS
         options:
           type: array
           items:
@@ -21479,6 +21699,8 @@ components:
     RemarkedRow:
       type: object
       properties:
+        incomplete:
+          type: boolean
         remarks:
           type: array
           items:
@@ -24403,6 +24625,7 @@ x-tagGroups:
 - name: Import wines
   tags:
   - Import
+  - ImportDraft
   - ImportPhoto
   - ProductFile
 - name: Look after customers

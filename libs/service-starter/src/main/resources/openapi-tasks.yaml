@@ -26,7 +26,7 @@
 - name: Keep the inventory
   tags: [Stock, StockUpdate, Shortage, Replenishment, Delivery]
 - name: Import wines
-  tags: [Import, ImportPhoto, ProductFile]
+  tags: [Import, ImportDraft, ImportPhoto, ProductFile]
 - name: Look after customers
   tags: [Customer, CustomerDirectory, CustomerOrder, CustomerClaims, CustomerRecord, CustomerGroup, GroupInvitation, CustomerImport, Directory]
 - name: Send and trace mails

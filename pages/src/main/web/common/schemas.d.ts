@@ -508,6 +508,15 @@ export interface paths {
     "/api/products/imports/columns": {
         post: operations["importColumns"];
     };
+    "/api/products/imports/drafts": {
+        get: operations["importDraftAll"];
+    };
+    "/api/products/imports/drafts/completion": {
+        post: operations["importDraftComplete"];
+    };
+    "/api/products/imports/drafts/deletion": {
+        post: operations["importDraftDiscard"];
+    };
     "/api/products/imports/jobs": {
         get: operations["importAll"];
         post: operations["importStart"];
@@ -1378,6 +1387,11 @@ export interface components {
             questions: components["schemas"]["ReadingQuestion"][];
             title: string;
         };
+        CompletedDrafts: {
+            created: number;
+            duplicates: number;
+            incomplete: number;
+        };
         Conditions: {
             deliveryCost: number;
             deliveryFreeFrom?: number;
@@ -1587,6 +1601,21 @@ export interface components {
             max?: number;
             type: "AMOUNT" | "PERCENT";
             value: number;
+        };
+        DraftCompletion: {
+            bottleMl?: number;
+            country?: string;
+            ids: string[];
+            name?: string;
+            packSize?: number;
+            price?: number;
+            producer?: string;
+            publish?: boolean;
+            type?: "RED" | "WHITE" | "ROSE" | "SPARKLING" | "DESSERT" | "FORTIFIED";
+            vintage?: string;
+        };
+        DraftSelection: {
+            ids: string[];
         };
         EarlierAddress: {
             address: components["schemas"]["Address"];
@@ -1874,12 +1903,25 @@ export interface components {
                 [key: string]: string;
             };
         };
+        ImportDraft: {
+            id: string;
+            remarks: components["schemas"]["ImportRemark"][];
+            row: number;
+            wine: {
+                [key: string]: string;
+            };
+        };
+        ImportDrafts: {
+            drafts: components["schemas"]["ImportDraft"][];
+            total: number;
+        };
         ImportJob: {
             changed: number;
             created: number;
             drafts: number;
             endedAt?: string;
             id: string;
+            incomplete: number;
             kept: number;
             leftOut: number;
             photos: number;
@@ -1893,6 +1935,7 @@ export interface components {
             changed: number;
             created: number;
             examples: components["schemas"]["ExampleRow"][];
+            incomplete: number;
             leftOut: number;
             readings: components["schemas"]["ColumnReading"][];
             remarked: components["schemas"]["RemarkedRow"][];
@@ -3070,7 +3113,7 @@ export interface components {
         ReadingQuestion: {
             answer?: string;
             id: string;
-            kind: "DECIMAL_MARK" | "UNIT" | "PRICE_PER" | "WORD";
+            kind: "DECIMAL_MARK" | "UNIT" | "PRICE_PER" | "WORD" | "VAT" | "CASE_SIZE" | "HEADINGS";
             options: components["schemas"]["ReadingOption"][];
             rows: number;
             word?: string;
@@ -3147,6 +3190,7 @@ export interface components {
             shared: ("MAILBOX" | "PHONE" | "ADDRESS" | "CARD")[];
         };
         RemarkedRow: {
+            incomplete?: boolean;
             remarks: components["schemas"]["ImportRemark"][];
             row: number;
             wine: string;
@@ -7216,6 +7260,43 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
+    importDraftAll: {
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["ImportDrafts"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    importDraftComplete: {
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DraftCompletion"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["CompletedDrafts"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    importDraftDiscard: {
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DraftSelection"];
+            };
+        };
+        responses: {
+            204: {
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
     importAll: {
         responses: {
             200: {
@@ -7241,6 +7322,7 @@ export interface operations {
                 priceFactor?: number | null;
                 answers?: string;
                 asDrafts?: boolean;
+                guided?: boolean;
             };
             header?: {
                 "Idempotency-Key"?: string;
@@ -7379,6 +7461,7 @@ export interface operations {
                 forSale?: boolean | null;
                 priceFactor?: number | null;
                 answers?: string;
+                guided?: boolean;
             };
         };
         requestBody: {

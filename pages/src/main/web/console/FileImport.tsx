@@ -1,4 +1,4 @@
-import type { ComponentChildren } from "preact";
+import type { ComponentChildren, ComponentType } from "preact";
 import { useId, useState } from "preact/hooks";
 import type { Api } from "../common/api";
 import type { PathFor } from "../common/apiPath";
@@ -29,11 +29,8 @@ type Props = {
   hint: string;
   /** The label of each field, by its name in the API. */
   fields: Record<string, ComponentChildren>;
-  /**
-   * The fields that are always shown. If this is set, any other field is shown only if a column is
-   * assigned to it or the merchant asks to see it.
-   */
-  mainFields?: string[];
+  /** Replaces the table of the fields, for an import that has too many of them. */
+  chooser?: ComponentType<ChooserProps>;
   button: string;
   /**
    * Called with the file and the values of the inputs in `children`. If the API refuses the
@@ -89,16 +86,18 @@ export function FileImport(props: Props) {
   }
 
   const { name, body, preview } = chosen;
+  const Chooser = props.chooser ?? FieldTable;
   const chooseTitles = (row: string) =>
     run(async () => {
       onChange?.();
       await show(name, body, { titleRow: Number(row) });
     });
-  const chooseColumn = (field: string, column: number | undefined) => {
+  const chooseColumns = (columns: Columns) => {
     onChange?.();
-    const changed = preview.fields.map((it) =>
-      it.name === field ? { name: field, required: it.required, ...(column && { column }) } : it,
-    );
+    const changed = preview.fields.map((it) => {
+      const column = it.name in columns ? columns[it.name] : it.column;
+      return { name: it.name, required: it.required, ...(column && { column }) };
+    });
     setChosen({ name, body, preview: { ...preview, fields: changed } });
   };
   const submit = (event: SubmitEvent) => {
@@ -114,12 +113,7 @@ export function FileImport(props: Props) {
       <form class="stack file-import" onSubmit={submit}>
         <p>{(preview.remembered ? words.remembered : words.guessed)({ rows: preview.rows })}</p>
         <TitleRow of={preview} onChoose={(row) => void chooseTitles(row)} />
-        <Columns
-          of={preview}
-          labels={fields}
-          mainFields={props.mainFields}
-          onChoose={chooseColumn}
-        />
+        <Chooser key={preview.titleRow} of={preview} labels={fields} onChoose={chooseColumns} />
         {children}
         <div class="row">
           <button class={props.hasNextStep ? "button" : "button primary"} aria-disabled={isBusy}>
@@ -154,18 +148,16 @@ function TitleRow({ of: preview, onChoose }: { of: Preview; onChoose: (row: stri
   );
 }
 
-type ColumnsProps = {
+/** The new column of each field that changes; undefined removes its column. */
+type Columns = Record<string, number | undefined>;
+
+export type ChooserProps = {
   of: Preview;
   labels: Props["fields"];
-  mainFields: string[] | undefined;
-  onChoose: (field: string, column: number | undefined) => void;
+  onChoose: (columns: Columns) => void;
 };
 
-function Columns({ of: { fields, columns }, labels, mainFields, onChoose }: ColumnsProps) {
-  // A field stays in the table after its column was removed, so that the focus is not lost.
-  const [shown, setShown] = useState(mainFields);
-  const isShown = ({ name, column }: Api["FileField"]) =>
-    !shown || shown.includes(name) || !!column;
+function FieldTable({ of: { fields, columns }, labels, onChoose }: ChooserProps) {
   const id = useId();
   const words = text.files;
   const offered = columns.filter(({ title, examples }) => title || examples.length > 0);
@@ -177,7 +169,7 @@ function Columns({ of: { fields, columns }, labels, mainFields, onChoose }: Colu
       <Table label={words.columns}>
         <Head titles={[words.field, words.column, words.examples]} />
         <tbody>
-          {fields.filter(isShown).map(({ name, required, column }) => (
+          {fields.map(({ name, required, column }) => (
             <tr key={name}>
               <th scope="row">
                 <label for={`${id}-${name}`}>{labels[name] ?? name}</label>
@@ -189,10 +181,9 @@ function Columns({ of: { fields, columns }, labels, mainFields, onChoose }: Colu
                   id={`${id}-${name}`}
                   required={required}
                   value={column ?? ""}
-                  onChange={({ currentTarget }) => {
-                    setShown(shown && [...shown, name]);
-                    onChoose(name, Number(currentTarget.value) || undefined);
-                  }}
+                  onChange={({ currentTarget }) =>
+                    onChoose({ [name]: Number(currentTarget.value) || undefined })
+                  }
                 >
                   <option value="">{required ? words.choose : words.notImported}</option>
                   {offered.map((it) => (
@@ -207,23 +198,16 @@ function Columns({ of: { fields, columns }, labels, mainFields, onChoose }: Colu
           ))}
         </tbody>
       </Table>
-      {!fields.every(isShown) && (
-        <div class="row">
-          <button class="button" type="button" onClick={() => setShown(undefined)}>
-            {words.allFields}
-          </button>
-        </div>
-      )}
       {leftOut.length > 0 && <p class="soft">{words.leftOut({ titles: leftOut.join(", ") })}</p>}
     </>
   );
 }
 
-const nameOf = ({ number, title, examples }: Column) =>
+export const nameOf = ({ number, title, examples }: Column) =>
   `${lettersOf(number)}: ${title || examples[0]}`;
 
 /** Returns the letters by which a spreadsheet names a column: 1 is A, and 27 is AA. */
-const lettersOf = (column: number): string =>
+export const lettersOf = (column: number): string =>
   column === 0
     ? ""
     : lettersOf(Math.floor((column - 1) / 26)) + String.fromCharCode(65 + ((column - 1) % 26));

@@ -59,7 +59,7 @@ export function ImportJob({ job, isOwn, onChange }: Props) {
               </a>
             </>
           )}
-          {(job.undone < job.created + job.changed || (job.photos > 0 && !isUndone)) && (
+          {(job.undone < job.created + job.changed + job.incomplete || (job.photos > 0 && !isUndone)) && (
             <ConfirmButton
               label={isUndone ? words.undoRest : words.undo}
               title={words.undoTitle}
@@ -104,6 +104,7 @@ function summaryOf(job: Job) {
     words.done(job),
     job.status === "CANCELLED" && words.stopped({ rows: job.waiting }),
     job.undone + job.kept > 0 && words.undone(job),
+    job.incomplete > 0 && words.stillIncomplete({ rows: job.incomplete }),
     job.drafts > 0 && words.drafts({ wines: job.drafts }),
   ]
     .filter(Boolean)

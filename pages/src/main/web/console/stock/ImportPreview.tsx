@@ -11,8 +11,8 @@ type Example = Api["ExampleRow"];
 /** Shows what an import would add, change and leave out. */
 export function ImportPreview({ of: preview }: { of: Api["ImportPreview"] }) {
   const words = text.wineImport;
-  const { created, changed, unchanged, leftOut, examples } = preview;
-  const toStore = created + changed;
+  const { created, changed, unchanged, leftOut, incomplete, examples } = preview;
+  const toStore = created + changed + incomplete;
   return (
     <>
       <p class={`notice ${leftOut > 0 ? "warning" : ""}`} role="status">
@@ -20,6 +20,7 @@ export function ImportPreview({ of: preview }: { of: Api["ImportPreview"] }) {
           ? words.importedBefore
           : words.wouldDo(preview)}
       </p>
+      {incomplete > 0 && <p class="notice warning">{words.wouldKeep({ rows: incomplete })}</p>}
       {preview.withoutSize > 0 && (
         <p class="notice warning">{words.withoutSize({ rows: preview.withoutSize })}</p>
       )}
@@ -59,7 +60,7 @@ function NewWines({ of: rows, total }: { of: Example[]; total: number }) {
         <Head titles={[text.fileRow, ...columns.map(labelOf)]} />
         <tbody class="import-rows">
           {shown.map(({ row, wine }) => (
-            <tr key={row}>
+            <tr>
               <td>{row}</td>
               {columns.map((field) => (
                 <td>{cellOf(wine, field)}</td>
@@ -82,7 +83,7 @@ function Changes({ of: rows, total }: { of: Example[]; total: number }) {
       <Table label={title}>
         <tbody class="import-rows">
           {shown.map(({ row, wine, changes }) => (
-            <tr key={row}>
+            <tr>
               <td>{row}</td>
               <td>{wine.producer}</td>
               <th scope="row">
@@ -104,7 +105,7 @@ function Changes({ of: rows, total }: { of: Example[]; total: number }) {
   );
 }
 
-function cellOf(wine: Example["wine"], field: string) {
+export function cellOf(wine: Example["wine"], field: string) {
   if (field === "vintage") return wine.nonVintage === "true" ? "NV" : wine.vintage;
   if (field !== "bottleMl") return valueOf(field, wine[field]);
   return sizeOf({ bottleMl: Number(wine.bottleMl) || 750, packSize: Number(wine.packSize) || 1 });

@@ -14,9 +14,49 @@ export type Answers = Record<string, string>;
 
 type Answering = { answers: Answers; onAnswer: (answers: Answers) => void };
 
-/** Shows how each column is read, and asks about what the file leaves open. */
-export function ImportReadings({ of: readings, ...answering }: Answering & { of: Reading[] }) {
+const PRICE_KINDS = ["PRICE_PER", "CASE_SIZE", "VAT"];
+
+const isAboutPrices = ({ kind }: Question) => PRICE_KINDS.includes(kind);
+
+/** Whether the merchant has yet to say what the prices are for, or whether they include VAT. */
+export const hasOpenPrices = (readings: Reading[]) =>
+  readings.some(({ questions }) =>
+    questions.some((it) => isAboutPrices(it) && it.kind !== "CASE_SIZE" && !it.answer),
+  );
+
+/** Asks what the prices are for. No title of a column tells that reliably. */
+export function PriceQuestions({ of: readings, ...answering }: Answering & { of: Reading[] }) {
   const words = text.wineImport;
+  const asked = PRICE_KINDS.flatMap((kind) =>
+    readings.flatMap(({ field, questions }) =>
+      questions.filter((it) => it.kind === kind).map((question) => ({ field, question })),
+    ),
+  );
+  if (asked.length === 0) return null;
+  const title = readings.find(({ field }) => field === "price")?.title;
+  return (
+    <Section title={words.prices}>
+      {title && <p class="soft">{words.fromColumn({ title })}</p>}
+      <div class="import-reading">
+        <div class="questions">
+          {asked.map(({ field, question }) => (
+            <Asked key={question.id} field={field} of={question} {...answering} />
+          ))}
+        </div>
+      </div>
+      {asked.some(({ question }) => question.kind === "VAT" && question.options.length === 1) && (
+        <p class="soft">{words.noVatRate}</p>
+      )}
+    </Section>
+  );
+}
+
+/** Shows how each column is read, and asks about what the file leaves open. */
+export function ImportReadings({ of: all, ...answering }: Answering & { of: Reading[] }) {
+  const words = text.wineImport;
+  const readings = all
+    .map((it) => ({ ...it, questions: it.questions.filter((asked) => !isAboutPrices(asked)) }))
+    .filter((it) => it.lowest || it.questions.length > 0);
   if (readings.length === 0) return null;
   const open = readings.flatMap((it) => it.questions).filter((it) => !it.answer).length;
   return (
@@ -44,7 +84,9 @@ function Column({ of: reading, ...answering }: Answering & { of: Reading }) {
     <div class="import-reading" role="group" aria-labelledby={id}>
       <div>
         <h3 id={id}>{labelOf(field)}</h3>
-        <p class="soft">{title ? words.fromColumn({ title }) : words.fromNames}</p>
+        {field !== "heading" && (
+          <p class="soft">{title ? words.fromColumn({ title }) : words.fromNames}</p>
+        )}
         <p>{rangeOf(field, reading)}</p>
       </div>
       <div class="questions">
@@ -83,7 +125,12 @@ function Asked({
         {!answer && <option value="">{words.chooseAnswer}</option>}
         {options.map((it) => (
           <option key={it.value} value={it.value}>
-            {[meaningOf(it.value) ?? valueOf(field, it.value), rangeOf(field, it)]
+            {[
+              (field === "heading" && it.value === "NONE"
+                ? words.meaningless
+                : meaningOf(it.value)) ?? valueOf(field, it.value),
+              rangeOf(field, it),
+            ]
               .filter(Boolean)
               .join(": ")}
           </option>

@@ -11,14 +11,18 @@ import { useFirstRows } from "./useFirstRows";
 type Row = Api["RemarkedRow"];
 type Remark = Api["ImportRemark"];
 
-/** Lists the rows that are left out, and then those that are imported with a warning. */
+/** Lists the rows that are left out, those that become drafts, and those that are imported with a warning. */
 export function ImportRemarks({ of: rows }: { of: Row[] }) {
   const words = text.wineImport;
-  const isLeftOut = (row: Row) => row.remarks.some(({ fault }) => fault);
+  const hasFault = (row: Row) => row.remarks.some(({ fault }) => fault);
   return (
     <>
-      <Remarks title={words.leftOutRows} rows={rows.filter(isLeftOut)} />
-      <Remarks title={words.warnedRows} rows={rows.filter((row) => !isLeftOut(row))} />
+      <Remarks
+        title={words.leftOutRows}
+        rows={rows.filter((row) => hasFault(row) && !row.incomplete)}
+      />
+      <Remarks title={words.incompleteRows} rows={rows.filter((row) => row.incomplete)} />
+      <Remarks title={words.warnedRows} rows={rows.filter((row) => !hasFault(row))} />
     </>
   );
 }
@@ -59,15 +63,11 @@ function Remarks({ title, rows }: { title: (values: { count: number }) => string
         <Head titles={[text.fileRow, text.wine, text.why]} />
         <tbody class="import-rows">
           {shown.map(({ row, wine, remarks }) => (
-            <tr key={row}>
+            <tr>
               <td>{row}</td>
               <td>{wine}</td>
               <td>
-                {remarks.map((remark) => (
-                  <div>
-                    <b>{labelOf(remark.field)}:</b> {sentenceOf(remark)}
-                  </div>
-                ))}
+                <Sentences of={remarks} />
               </td>
             </tr>
           ))}
@@ -77,6 +77,16 @@ function Remarks({ title, rows }: { title: (values: { count: number }) => string
     </>
   );
 }
+
+export const Sentences = ({ of: remarks }: { of: Remark[] }) => (
+  <>
+    {remarks.map((remark) => (
+      <div>
+        <b>{labelOf(remark.field)}:</b> {sentenceOf(remark)}
+      </div>
+    ))}
+  </>
+);
 
 const reasonOf = ({ field, code }: Remark) =>
   `${labelOf(field)}: ${text.wineImport.remarks[code].reason}`;

@@ -9,7 +9,7 @@ import { Section } from "../Section";
 import { Choice } from "../settings/controls";
 import { text } from "../text";
 import { ImportPreview } from "./ImportPreview";
-import { ImportReadings, type Answers } from "./ImportReadings";
+import { hasOpenPrices, ImportReadings, PriceQuestions, type Answers } from "./ImportReadings";
 
 /** Asks what an import would do. The result has all that is needed to start that same import. */
 export async function previewOf(
@@ -74,10 +74,14 @@ export function ImportReview({ first, answers, onAnswer, reloadJobs, onStart }: 
       onStart(job.id);
     });
   };
-  const wines = preview.created + preview.changed;
+  const wines = preview.created + preview.changed + preview.incomplete;
+  const awaitsPrices = hasOpenPrices(preview.readings);
   return (
     <>
-      <ImportReadings of={preview.readings} answers={answers} onAnswer={answer} />
+      <PriceQuestions of={preview.readings} answers={answers} onAnswer={answer} />
+      {!awaitsPrices && (
+        <ImportReadings of={preview.readings} answers={answers} onAnswer={answer} />
+      )}
       <Section
         title={words.preview}
         aside={<span role="status">{reading.isBusy && text.files.reading}</span>}
@@ -91,8 +95,8 @@ export function ImportReview({ first, answers, onAnswer, reloadJobs, onStart }: 
               </button>
             </div>
           )}
-          <ImportPreview of={preview} />
-          {wines + preview.withPhotos > 0 && (
+          {awaitsPrices ? <p>{words.pricesFirst}</p> : <ImportPreview of={preview} />}
+          {wines + preview.withPhotos > 0 && !awaitsPrices && (
             <form class="stack" onSubmit={start}>
               {preview.created > 0 && (
                 <div class="row">

@@ -9,30 +9,14 @@ import { FileImport, type ChosenFile } from "../FileImport";
 import { Section } from "../Section";
 import { text } from "../text";
 import { IMPORT_LABELS } from "./fieldLabels";
+import { ImportDrafts } from "./ImportDrafts";
 import { ImportJob } from "./ImportJob";
 import { ImportOptions, optionsOf } from "./ImportOptions";
 import type { Answers } from "./ImportReadings";
 import { ImportReview, previewOf, type Previewed } from "./ImportReview";
+import { WineColumns } from "./WineColumns";
 
 const PACE = 1_000;
-
-/** The other fields are shown only if the file has a column for them, or on request. */
-const MAIN_FIELDS = [
-  "name",
-  "producer",
-  "type",
-  "country",
-  "region",
-  "grapes",
-  "vintage",
-  "bottleMl",
-  "abv",
-  "price",
-  "initialStock",
-  "sku",
-  "barcode",
-  "photos",
-];
 
 /**
  * Imports a list of wines, and exports all wines as a file. An import shows what it would do, and
@@ -50,7 +34,10 @@ export function WineImportPage() {
 
   const showPreview = async (file: ChosenFile, inputs: Record<string, string>) => {
     setPreviewed(undefined);
-    setPreviewed(await previewOf(file, { ...file.query, ...optionsOf(inputs) }, answers));
+    setPreviewed(
+      await previewOf(file, { ...file.query, ...optionsOf(inputs), guided: true }, answers),
+    );
+    scrollTo(0, 0);
   };
   const forget = () => {
     setPreviewed(undefined);
@@ -70,16 +57,24 @@ export function WineImportPage() {
       }
     >
       <Section title={words.file}>
-        <div class="stack">
-          <Failure of={downloading.problem ?? jobs.problem} />
+        <Failure of={downloading.problem ?? jobs.problem} />
+        {previewed && (
+          <div class="row">
+            <span>{previewed.file.name}</span>
+            <button class="button" type="button" onClick={() => setPreviewed(undefined)}>
+              {words.backToColumns}
+            </button>
+          </div>
+        )}
+        <div hidden={!!previewed}>
           <FileImport
             key={startedId}
             columnsPath={(query) => apiPath("/api/products/imports/columns", query)}
             label={words.chooseFile}
             hint={words.fileHint}
             fields={IMPORT_LABELS}
-            mainFields={MAIN_FIELDS}
-            button={words.showPreview}
+            chooser={WineColumns}
+            button={words.confirmColumns}
             action={showPreview}
             onChange={forget}
             hasNextStep={!!previewed}
@@ -102,6 +97,7 @@ export function WineImportPage() {
           }}
         />
       )}
+      {!previewed && jobs.data && <ImportDrafts jobs={jobs.data} onChange={jobs.reload} />}
       {!!jobs.data?.length && (
         <Section title={words.recent}>
           {jobs.data.map((job) => (

@@ -7,7 +7,11 @@ import { IMPORT_LABELS } from "./fieldLabels";
 
 const CODED = ["status", "forSale", "featured", "advertised", "nonVintage"];
 
-export const labelOf = (field: string) => IMPORT_LABELS[field] ?? field;
+export function labelOf(field: string) {
+  const size = /^price(\d+)$/.exec(field)?.[1];
+  if (!size) return IMPORT_LABELS[field] ?? field;
+  return text.wineImport.priceOfSize({ size: valueOf("bottleMl", size) });
+}
 
 /** Returns the text of a code such as `CL`, `DRAFT` or `true`. */
 export const meaningOf = (code: string) =>
@@ -19,6 +23,6 @@ export function valueOf(field: string, cell: string | undefined) {
   if (field === "price") return money(Number(cell));
   if (field === "abv") return `${Number(cell)}%`;
   if (field === "bottleMl") return sizeOf({ bottleMl: Number(cell), packSize: 1 });
-  if (field === "type") return messages.types[cell as WineType];
+  if (field === "type" || field === "heading") return messages.types[cell as WineType];
   return (CODED.includes(field) && meaningOf(cell)) || cell;
 }

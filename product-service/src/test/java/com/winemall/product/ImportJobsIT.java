@@ -118,6 +118,56 @@ class ImportJobsIT {
     }
 
     @Test
+    void rows_that_lack_something_are_completed_together_and_undone_with_their_import() {
+        var file =
+                "Name,Producer,Type,Vintage,Price,Stock,Images,%s\nMerle,%2$s,,2019,9000,6,label.png\nGrive,%2$s,White,2020,9000,4\nPie,%2$s,,2021,,2"
+                        .formatted(UUID.randomUUID(), producer)
+                        .getBytes(UTF_8);
+        imports.awaitEnd(imports.start(guidedAnswers(file), file));
+
+        var id = imports.start("?guided=true", file);
+
+        assertThat(imports.awaitEnd(id).path("incomplete").asInt()).isEqualTo(3);
+        assertThat(drafts()).hasSize(3);
+        assertThat(stocks()).isEmpty();
+        var ids = drafts();
+        var values = Map.of("ids", ids, "type", "RED", "country", "France", "publish", true);
+
+        assertThat(imports.send("/drafts/completion", values).toString())
+                .isEqualTo("{\"created\":2,\"incomplete\":1,\"duplicates\":0}");
+        assertThat(imports.send("/drafts/completion", values).path("created").asInt()).isZero();
+        imports.send("/drafts/completion", Map.of("ids", ids, "price", 7000));
+
+        assertThat(
+                        jdbc.sql("select concat_ws(' ', type, price, status) from product where producer = ? order by vintage")
+                                .param(producer)
+                                .query(String.class)
+                                .list())
+                .containsExactly("RED 9000 PUBLISHED", "WHITE 9000 PUBLISHED", "RED 7000 DRAFT");
+        assertThat(stocks()).containsExactly("2019 6", "2020 4", "2021 2");
+        assertThat(imports.get("/jobs/" + id).path("photos").asInt()).isOne();
+        assertThat(imports.complete(id, "reversal").path("undone").asInt()).isEqualTo(3);
+        assertThat(stocks()).isEmpty();
+    }
+
+    @Test
+    void a_draft_does_not_double_a_wine_and_ends_when_it_is_discarded_or_undone() {
+        var file = "Name,Producer,Vintage\nMerle,%1$s,2019\nGrive,%1$s,2019".formatted(producer).getBytes(UTF_8);
+        var id = imports.start("?guided=true", file);
+        wines.add(Map.of("name", "Merle", "producer", producer, "vintage", 2019, "type", "RED"));
+        var first = drafts().subList(0, 1);
+
+        var answer = imports.send("/drafts/completion", Map.of("ids", first, "type", "RED", "country", "Chile", "price", 9000));
+
+        assertThat(answer.path("duplicates").asInt()).isOne();
+        imports.send("/drafts/deletion", Map.of("ids", first));
+        assertThat(drafts()).hasSize(1);
+        imports.complete(id, "reversal");
+        assertThat(drafts()).isEmpty();
+        assertThat(stocks()).hasSize(1);
+    }
+
+    @Test
     void an_import_that_loses_its_connection_goes_on_and_a_second_one_has_to_wait()
             throws Exception {
         var file = list(TWO_BATCHES);
@@ -214,6 +264,23 @@ class ImportJobsIT {
 
         assertThat(counts(preview)).isEqualTo("0 0 1 0");
         assertThat(preview.path("remarked")).isEmpty();
+    }
+
+    /// Returns the query that says that the prices are for what each row names, and include VAT.
+    private String guidedAnswers(byte[] file) {
+        var answers = Map.of("PRICE_PER", "CASE", "VAT", "INCLUDED");
+        return imports.answer("/preview?guided=true", file).findParents("kind").stream()
+                .filter(it -> answers.containsKey(it.path("kind").asString()))
+                .map(it -> it.path("id").asString() + ":" + answers.get(it.path("kind").asString()))
+                .collect(Collectors.joining(",", "?guided=true&answers=", ""));
+    }
+
+    /// Returns the ids of this test's incomplete drafts.
+    private List<String> drafts() {
+        return imports.get("/drafts").path("drafts").valueStream()
+                .filter(it -> it.at("/wine/producer").asString("").equals(producer))
+                .map(it -> it.path("id").asString())
+                .toList();
     }
 
     private byte[] list(int rows) {

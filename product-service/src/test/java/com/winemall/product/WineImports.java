@@ -6,6 +6,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import java.time.Duration;
+import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -42,6 +43,10 @@ final class WineImports {
 
     JsonNode answer(String path, byte[] file) {
         return body(post(path, file));
+    }
+
+    JsonNode send(String path, Map<String, ?> json) {
+        return body(http.post().uri(IMPORTS + path).contentType(MediaType.APPLICATION_JSON).body(json).exchange());
     }
 
     JsonNode get(String path) {

@@ -9,11 +9,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /// Guesses which row has the titles, and which column has which field. It would rather guess no
 /// column than a wrong one, because the merchant notices a missing column sooner.
@@ -26,11 +24,6 @@ final class ColumnGuesses {
     private static final Pattern VALUE = Pattern.compile("[\\d.,% -]+|\\S+@\\S+");
 
     private static final Pattern MEASURE = Pattern.compile("[\\d.,]*\\d ?[A-Za-z]{1,6}");
-
-    /// The share of a column's values that must speak for a field. A known title needs fewer.
-    private static final int PERCENT_MIN = 60;
-
-    private static final int PERCENT_UNDER_TITLE_MIN = 30;
 
     private final ImportLayout layout;
 
@@ -108,8 +101,8 @@ final class ColumnGuesses {
     Map<String, Integer> columns(TitledSheet sheet) {
         Map<String, Integer> columns = new LinkedHashMap<>();
         for (var match : matches(sheet)) {
-            if (!columns.containsValue(match.column().index())) {
-                columns.putIfAbsent(match.field().name(), match.column().index());
+            if (!columns.containsValue(match.column())) {
+                columns.putIfAbsent(match.field(), match.column());
             }
         }
         for (var field : layout.fields()) {
@@ -129,96 +122,30 @@ final class ColumnGuesses {
         return columns;
     }
 
-    /// Returns the matches of all fields, the best first.
+    /// Returns the matches of all fields, the best first. A loose match counts only if it is the
+    /// only one, because `Price (net)` and `Price (gross)` leave open which of them is meant.
     private List<Match> matches(TitledSheet sheet) {
-        var columns =
-                IntStream.range(0, sheet.width()).mapToObj(it -> Column.of(sheet, it)).toList();
+        var titles = sheet.titles().cells();
+        var exact = titles.stream().map(ColumnGuesses::key).toList();
+        var loose = titles.stream().map(ColumnGuesses::looseKey).toList();
         List<Match> matches = new ArrayList<>();
-        for (var field : layout.fields()) {
-            matches.addAll(byTitle(field, columns));
-            var evidence = field.evidence();
-            if (evidence != null) {
-                matches.addAll(byValues(field, evidence, columns));
+        keys.forEach((field, known) -> {
+            for (int rank = 0; rank < known.size(); rank++) {
+                var title = known.get(rank);
+                boolean isLoose = !exact.contains(title);
+                int column = (isLoose ? loose : exact).indexOf(title);
+                if (column >= 0 && (!isLoose || column == loose.lastIndexOf(title))) {
+                    boolean isEmpty = !sheet.hasValues(column);
+                    boolean isOwnName = !isEmpty && titles.get(column).equals(field);
+                    matches.add(new Match(field, column, isOwnName, isLoose, isEmpty, rank));
+                }
             }
-        }
+        });
         matches.sort(
-                Comparator.comparing(Match::ground)
-                        .thenComparing(it -> it.column().sample().isEmpty())
-                        .thenComparing(it -> !it.isEssential())
-                        .thenComparingInt(Match::doubt)
+                Comparator.comparing((Match it) -> !it.isOwnName())
+                        .thenComparing(Match::isLoose)
+                        .thenComparing(Match::isEmpty)
                         .thenComparingInt(Match::rank));
-        return matches;
-    }
-
-    /// A loose match counts only if it is the only one, because `Price (net)` and `Price (gross)`
-    /// leave open which of them is meant.
-    private List<Match> byTitle(ImportField field, List<Column> columns) {
-        var exact = columns.stream().map(Column::key).toList();
-        var loose = columns.stream().map(Column::looseKey).toList();
-        var titles = keys.getOrDefault(field.name(), List.of());
-        List<Match> matches = new ArrayList<>();
-        for (int rank = 0; rank < titles.size(); rank++) {
-            var title = titles.get(rank);
-            boolean isLoose = !exact.contains(title);
-            int index = (isLoose ? loose : exact).indexOf(title);
-            if (index >= 0 && (!isLoose || index == loose.lastIndexOf(title))) {
-                var ground = ground(field, columns.get(index), isLoose);
-                if (ground != null) {
-                    matches.add(new Match(field, columns.get(index), ground, 0, rank));
-                }
-            }
-        }
-        return matches;
-    }
-
-    /// Returns null if the evidence rules out a column that has one of the field's titles.
-    private static @Nullable Ground ground(ImportField field, Column column, boolean isLoose) {
-        if (column.title().equals(field.name()) && !column.sample().isEmpty()) {
-            return Ground.OWN_NAME;
-        }
-        var evidence = field.evidence();
-        if (evidence != null && isLoose && evidence.isMisleading(column.words())) {
-            return null;
-        }
-        if (evidence == null
-                || column.title().equals(field.name())
-                || column.percentPassing(evidence.confirms()) >= PERCENT_UNDER_TITLE_MIN) {
-            return isLoose ? Ground.LOOSE_TITLE : Ground.TITLE;
-        }
-        return evidence.isEssential() || column.sample().isEmpty()
-                ? Ground.UNCONFIRMED_TITLE
-                : null;
-    }
-
-    private static List<Match> byValues(
-            ImportField field, ColumnEvidence evidence, List<Column> columns) {
-        var titles =
-                Stream.concat(Stream.of(field.name()), field.titles().stream())
-                        .map(ColumnEvidence::words)
-                        .toList();
-        List<Match> matches = new ArrayList<>();
-        for (var column : columns) {
-            for (int rank = 0; rank < titles.size(); rank++) {
-                var strange = evidence.strangeWords(column.words(), titles.get(rank));
-                if (strange.isPresent()
-                        && column.percentPassing(evidence.confirms()) >= PERCENT_MIN) {
-                    matches.add(
-                            new Match(
-                                    field, column, Ground.LONGER_TITLE, strange.getAsInt(), rank));
-                }
-            }
-            int percent =
-                    evidence.isMisleading(column.words())
-                            ? 0
-                            : column.percentPassing(evidence.proves());
-            if (percent >= PERCENT_MIN) {
-                matches.add(new Match(field, column, Ground.VALUES, 100 - percent, 0));
-            }
-        }
-        if (evidence.hasLookalikes()
-                && matches.stream().filter(it -> it.ground() == Ground.VALUES).count() > 1) {
-            matches.removeIf(it -> it.ground() == Ground.VALUES);
-        }
         return matches;
     }
 
@@ -245,47 +172,12 @@ final class ColumnGuesses {
         return key(DETAILS.matcher(title).replaceAll(""));
     }
 
-    /// Why a column may be that of a field, the best reason first.
-    private enum Ground {
-        OWN_NAME,
-        TITLE,
-        LOOSE_TITLE,
-        LONGER_TITLE,
-        VALUES,
-        UNCONFIRMED_TITLE
-    }
-
-    private record Column(
-            int index,
-            String title,
-            String key,
-            String looseKey,
-            List<String> words,
-            List<String> sample) {
-
-        static Column of(TitledSheet sheet, int index) {
-            var title = sheet.titles().cell(index);
-            return new Column(
-                    index,
-                    title,
-                    ColumnGuesses.key(title),
-                    ColumnGuesses.looseKey(title),
-                    ColumnEvidence.words(title),
-                    sheet.sample(index));
-        }
-
-        int percentPassing(Predicate<String> test) {
-            return (int) (100 * sample.stream().filter(test).count() / Math.max(1, sample.size()));
-        }
-    }
-
-    /// @param doubt orders the matches of one ground
     /// @param rank the place of the title among those of the field
-    private record Match(ImportField field, Column column, Ground ground, int doubt, int rank) {
-
-        boolean isEssential() {
-            var evidence = field.evidence();
-            return evidence != null && evidence.isEssential();
-        }
-    }
+    private record Match(
+            String field,
+            int column,
+            boolean isOwnName,
+            boolean isLoose,
+            boolean isEmpty,
+            int rank) {}
 }

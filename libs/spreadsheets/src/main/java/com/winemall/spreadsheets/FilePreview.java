@@ -18,7 +18,7 @@ public record FilePreview(
         List<FileColumn> columns,
         List<FileRow> topRows) {
 
-    private static final int EXAMPLES = 3;
+    private static final int EXAMPLES = 4;
     private static final int EXAMPLE_LENGTH_MAX = 60;
 
     static FilePreview of(MappedFile file, List<SpreadsheetReader.Row> top) {
@@ -42,7 +42,8 @@ public record FilePreview(
     }
 
     private static FileColumn column(TitledSheet sheet, int column) {
-        var examples = sheet.values(column).limit(EXAMPLES).map(FilePreview::shortened).toList();
+        var examples =
+                sheet.values(column).distinct().limit(EXAMPLES).map(FilePreview::shortened).toList();
         return new FileColumn(column + 1, shortened(sheet.titles().cell(column)), examples);
     }
 
@@ -57,7 +58,7 @@ public record FilePreview(
 
     /// @param number from 1
     /// @param title empty if it has none
-    /// @param examples its first values
+    /// @param examples its first values that differ
     public record FileColumn(int number, String title, List<String> examples) {}
 
     /// @param text the beginning of its cells

@@ -12,37 +12,28 @@ import org.jspecify.annotations.Nullable;
 ///   digits and without what stands in brackets, so that `Price` also finds `Price (EUR)`
 /// @param shape recognises the field's values, for a column that no title finds; null if only
 ///   titles count
-/// @param evidence null if a known title counts whatever the values are
 public record ImportField(
-        String name,
-        boolean isRequired,
-        List<String> titles,
-        @Nullable Shape shape,
-        @Nullable ColumnEvidence evidence) {
+        String name, boolean isRequired, List<String> titles, @Nullable Shape shape) {
 
     /// A file cannot be imported unless a column is chosen for this field. Its cells may be empty.
     public static ImportField required(String name, String... titles) {
-        return new ImportField(name, true, List.of(titles), null, null);
+        return new ImportField(name, true, List.of(titles), null);
     }
 
     public static ImportField optional(String name, String... titles) {
-        return new ImportField(name, false, List.of(titles), null, null);
+        return new ImportField(name, false, List.of(titles), null);
     }
 
     /// Also guesses the only column in which most cells pass the test, whatever its title. This is
     /// for values that cannot be mistaken, such as email addresses.
     public ImportField recognisedBy(Predicate<String> test) {
-        return new ImportField(name, isRequired, titles, new Shape(test, true), evidence);
+        return new ImportField(name, isRequired, titles, new Shape(test, true));
     }
 
     /// Like [#recognisedBy], but only in a file without titles. This is for numbers, because a
     /// column of numbers under an unknown title may mean anything.
     public ImportField recognisedWithoutTitlesBy(Predicate<String> test) {
-        return new ImportField(name, isRequired, titles, new Shape(test, false), evidence);
-    }
-
-    public ImportField weighedBy(ColumnEvidence evidence) {
-        return new ImportField(name, isRequired, titles, shape, evidence);
+        return new ImportField(name, isRequired, titles, new Shape(test, false));
     }
 
     /// @param isUnmistakable whether it also counts in a column that has an unknown title

@@ -10,8 +10,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.poi.ss.util.CellReference;
 
-/// A file whose columns are chosen. Its rows give the cells of those columns. Only [Row#all] looks
-/// into others.
+/// A file whose columns are chosen. Its rows give the cells of those columns. Only [Row#all],
+/// [Row#under] and [Row#cells] look into others.
 public final class MappedFile {
 
     /// The replacement character, which stands for a letter that could not be decoded.
@@ -152,6 +152,11 @@ public final class MappedFile {
         /// file has no such title.
         public String under(String title) {
             return cells.cell(titles().indexOf(title));
+        }
+
+        /// Returns the cells of all columns, whether they are chosen or not.
+        public List<String> cells() {
+            return cells.cells();
         }
 
         /// Returns the texts in the field's column and in all others with one of its titles,

@@ -4,7 +4,6 @@ import com.winemall.starter.secret.Sha256;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// The rows of a file, divided into its titles and the rows below them.
@@ -15,8 +14,6 @@ record TitledSheet(SpreadsheetReader.Row titles, List<SpreadsheetReader.Row> bod
 
     /// The titles are looked for in this many rows, because a heading may stand above them.
     static final int TOP_ROWS = 30;
-
-    private static final int SAMPLE_MAX = 100;
 
     static final SpreadsheetReader.Row NO_TITLES = new SpreadsheetReader.Row(0, List.of());
 
@@ -33,15 +30,6 @@ record TitledSheet(SpreadsheetReader.Row titles, List<SpreadsheetReader.Row> bod
     /// Returns the cells of a column that are not empty.
     Stream<String> values(int column) {
         return body.stream().map(it -> it.cell(column)).filter(it -> !it.isEmpty());
-    }
-
-    /// Returns values from all parts of a column, because a list may be sorted by it.
-    List<String> sample(int column) {
-        var values = values(column).toList();
-        int size = Math.min(values.size(), SAMPLE_MAX);
-        return IntStream.range(0, size)
-                .mapToObj(it -> values.get(it * values.size() / size))
-                .toList();
     }
 
     boolean hasValues(int column) {

@@ -52,8 +52,9 @@ public class PhotoDownloads implements RetentionPolicyProvider {
     /// Notes the photos that an import names. Those that were not stored for an earlier import are
     /// tried again, and those that are stored or waiting stay as they are.
     ///
+    /// @param importId null if that import is no longer kept
     /// @param addresses of each wine, in their order and without repetitions
-    public void add(UUID importId, Map<ProductId, List<String>> addresses) {
+    public void add(@Nullable UUID importId, Map<ProductId, List<String>> addresses) {
         List<Named> named = new ArrayList<>();
         addresses.forEach((wine, all) -> {
             for (int place = 0; place < all.size(); place++) {
@@ -65,11 +66,11 @@ public class PhotoDownloads implements RetentionPolicyProvider {
                 .forEach(batch -> insert(importId, batch));
     }
 
-    private void insert(UUID importId, List<Named> batch) {
+    private void insert(@Nullable UUID importId, List<Named> batch) {
         jdbc.sql(
                         """
                         insert into photo_download (import_id, product_id, address, host, state, failure, due_at)
-                        select :importId, wine, address, host,
+                        select :importId::uuid, wine, address, host,
                                case when has_own then 'SKIPPED' when failure is null then 'WAITING' else 'FAILED' end,
                                case when not has_own then failure end, :now
                         from unnest(:wines::uuid[], :addresses::text[], :hosts::text[], :surplus::boolean[])

@@ -4,11 +4,10 @@ import com.winemall.product.catalogue.Bottling;
 import com.winemall.product.catalogue.Translations;
 import com.winemall.product.imports.ColumnReading.ReadingOption;
 import com.winemall.product.imports.ImportRemark.Code;
-import com.winemall.spreadsheets.ColumnEvidence;
 import com.winemall.spreadsheets.MappedFile;
 import java.math.BigDecimal;
-import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +16,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +24,12 @@ import org.jspecify.annotations.Nullable;
 final class BottlingColumns {
 
     static final List<String> VARIANTS = List.of("variant", "variant2", "variant3");
+
+    /// The answer that each price is for a case, even if its row names none.
+    private static final String ALWAYS_CASE = "ALWAYS_CASE";
+
+    /// Shopify and Square give these names to the only variant of a product.
+    private static final Set<String> PLAIN_VARIANTS = Set.of("defaulttitle", "regular");
 
     private static final String VINTAGE = "vintage";
     private static final String SIZE = "bottleMl";
@@ -62,48 +66,33 @@ final class BottlingColumns {
     private final Map<String, WrittenName> cellsRead = new HashMap<>();
     private final Question unit;
     private final Question pricePer;
-    private final Map<List<String>, Set<String>> pricesOfNamesakes;
+    private final Question caseSize;
+    private final boolean asksAboutPrices;
+    private final Map<List<String>, Set<String>> pricesOfNamesakes = new HashMap<>();
 
     BottlingColumns(MappedFile file, ImportMode mode, int thisYear) {
         this.file = file;
         this.thisYear = thisYear;
         this.unit = unit();
-        this.pricesOfNamesakes =
-                file.has(SIZE)
-                        ? Map.of()
-                        : file.rows().stream()
-                                .collect(
-                                        Collectors.groupingBy(
-                                                row -> identity(row::get),
-                                                Collectors.mapping(
-                                                        row -> row.get("price"),
-                                                        Collectors.toSet())));
+        for (var row : file.has(SIZE) ? List.<MappedFile.Row>of() : file.rows()) {
+            pricesOfNamesakes.computeIfAbsent(identity(row::get), _ -> new HashSet<>()).add(row.get("price"));
+        }
+        this.asksAboutPrices = PriceColumn.isAskedAbout(file, mode);
+        var answers = asksAboutPrices ? List.of("BOTTLE", "CASE", ALWAYS_CASE) : List.of("BOTTLE", "CASE");
         this.pricePer =
                 Question.aboutColumn(
                         PACK,
                         Question.Kind.PRICE_PER,
                         file.title("price"),
-                        Stream.of(PricePer.values()).map(ReadingOption::of).toList(),
-                        mode == ImportMode.ALL_OR_NOTHING ? PricePer.CASE : presumedPricePer());
-    }
-
-    static boolean isSize(String text) {
-        return IS_NUMBER.test(text)
-                ? Stream.of(SizeUnit.values())
-                        .anyMatch(it -> SizeUnit.USUAL_SIZES.contains(it.millilitres(text)))
-                : !WrittenName.of(text).millilitres().isEmpty()
-                        || WrittenName.of(text).isUnderstood();
-    }
-
-    /// Whether a value shows a column of sizes under any title.
-    static boolean isCertainSize(String text) {
-        var parts = WrittenName.of(text);
-        return text.matches("(?:750|75)(?:[.,]0+)?|0[.,]750?")
-                || (!parts.millilitres().isEmpty() && parts.isUnderstood());
-    }
-
-    static boolean isPack(String text) {
-        return WrittenNumbers.isCount(text) || !WrittenName.of(text).packs().isEmpty();
+                        answers.stream().map(ReadingOption::of).toList(),
+                        asksAboutPrices ? null : presumedPricePer(mode));
+        this.caseSize =
+                Question.aboutColumn(
+                        PACK,
+                        Question.Kind.CASE_SIZE,
+                        file.title("price"),
+                        USUAL_PACKS.stream().skip(1).map(ReadingOption::of).toList(),
+                        null);
     }
 
     /// The title and the numbers may each show the unit. If they disagree, the merchant decides.
@@ -114,7 +103,7 @@ final class BottlingColumns {
                         .filter(IS_NUMBER.and(IS_ZERO.negate()))
                         .toList();
         var titled =
-                ColumnEvidence.words(title).stream()
+                Stream.of(title.split("\\P{L}+|(?<=\\p{Ll}{2})(?=\\p{Lu})"))
                         .flatMap(it -> SizeUnit.named(it).stream())
                         .filter(it ->
                                 numbers.stream()
@@ -146,18 +135,13 @@ final class BottlingColumns {
                 .provenByValues();
     }
 
-    /// A case in the name or the size is what is sold. A column of cases may only say how the
-    /// supplier ships.
-    private @Nullable PricePer presumedPricePer() {
-        if (!file.has("price") || file.title(PACK).equals(PACK)) {
+    /// This is for the calls that do not always ask. A case in the name or the size is what is sold.
+    /// A column of cases may only say how the supplier ships.
+    private @Nullable PricePer presumedPricePer(ImportMode mode) {
+        if (mode != ImportMode.ROW_BY_ROW || !file.has("price") || file.title(PACK).equals(PACK)) {
             return PricePer.CASE;
         }
-        var title = ColumnEvidence.words(file.title("price"));
-        var titled =
-                Stream.of(PricePer.values())
-                        .filter(it ->
-                                !Collections.disjoint(title, WineListLayout.titleWords(it.name())))
-                        .toList();
+        var titled = PricePer.namedIn(file.title("price"));
         if (titled.size() == 1) {
             return titled.getFirst();
         }
@@ -176,6 +160,7 @@ final class BottlingColumns {
         var name = WrittenName.of(row.mayComplete() ? row.cell("name") : "");
         if (row.mayComplete()) {
             VARIANTS.forEach(field -> readVariant(row, row.text(field), stated));
+            stated.isSoldAsCase = !stated.packs.isEmpty() || !name.packs().isEmpty();
         }
         readVintage(row, stated);
         readSize(row, stated);
@@ -183,8 +168,10 @@ final class BottlingColumns {
         readName(row, name, stated);
         first(row, VINTAGE, stated.vintages).ifPresent(it -> putVintage(row, it));
         first(row, SIZE, stated.sizes).ifPresent(it -> putSize(row, it));
-        first(row, PACK, stated.packs).ifPresent(it -> putPack(row, it));
-        if (stated.sizes.isEmpty() && (file.has(SIZE) || hasSeveralPrices(row))) {
+        putPack(row, first(row, PACK, stated.packs), stated);
+        // A wine that a list without sizes has at several prices probably comes in several sizes.
+        if (stated.sizes.isEmpty()
+                && (file.has(SIZE) || pricesOfNamesakes.getOrDefault(identity(row::text), Set.of()).size() > 1)) {
             row.infer(SIZE, Bottling.BOTTLE_ML_DEFAULT);
         }
         if (row.mayComplete()) {
@@ -197,18 +184,13 @@ final class BottlingColumns {
         }
     }
 
-    /// A wine that a list without sizes has at several prices probably comes in several sizes.
-    private boolean hasSeveralPrices(WrittenRow row) {
-        return pricesOfNamesakes.getOrDefault(identity(row::text), Set.of()).size() > 1;
-    }
-
     private static List<String> identity(UnaryOperator<String> cell) {
-        return Stream.of("name", "producer", "type", VINTAGE, PACK, "variant").map(cell).toList();
+        return Stream.of("name", "restOfName", "producer", "type", VINTAGE, PACK, "variant").map(cell).toList();
     }
 
     private void readVariant(WrittenRow row, String text, Stated stated) {
         if (text.isEmpty()
-                || text.equalsIgnoreCase("Default Title")
+                || PLAIN_VARIANTS.contains(WrittenNumbers.plain(text))
                 || TypeWords.of(text).isType()) {
             return;
         }
@@ -351,15 +333,26 @@ final class BottlingColumns {
         }
     }
 
-    private void putPack(WrittenRow row, int bottles) {
-        var per =
-                bottles > 1
-                        ? PricePer.notedIn(row.text("price"))
-                                .or(() -> row.ask(pricePer).map(PricePer::valueOf))
-                        : Optional.of(PricePer.CASE);
-        per.ifPresent(it -> {
-            row.put(PACK, it == PricePer.CASE ? bottles : 1);
-            row.warnIf(it == PricePer.CASE && !USUAL_PACKS.contains(bottles), PACK);
+    private void putPack(WrittenRow row, Optional<Integer> named, Stated stated) {
+        var per = PricePer.notedIn(row.text("price")).map(PricePer::name);
+        if (per.isEmpty() && (asksAboutPrices || named.orElse(1) > 1)) {
+            per = row.ask(pricePer);
+            if (per.isEmpty()) {
+                return;
+            }
+        }
+        var answer = per.orElse(PricePer.CASE.name());
+        var bottles =
+                answer.equals(ALWAYS_CASE) && named.isEmpty() && !row.hasFault(PACK)
+                        ? row.ask(caseSize).map(Integer::valueOf)
+                        : named;
+        boolean isSingle = answer.equals(PricePer.BOTTLE.name());
+        bottles.ifPresent(it -> {
+            row.put(PACK, isSingle ? 1 : it);
+            row.warnIf(!isSingle && !USUAL_PACKS.contains(it), PACK);
+            if (isSingle && it > 1 && stated.isSoldAsCase) {
+                row.warnOfContradiction(PACK);
+            }
         });
     }
 
@@ -395,6 +388,9 @@ final class BottlingColumns {
         private final Set<Integer> sizes = new LinkedHashSet<>();
         private final Set<Integer> packs = new LinkedHashSet<>();
         private boolean isPlainBottle;
+
+        /// Whether the name or a variant names a case, unlike a column that says how it is shipped.
+        private boolean isSoldAsCase;
 
         void add(WrittenName parts) {
             if (!parts.vintage().isEmpty()) {

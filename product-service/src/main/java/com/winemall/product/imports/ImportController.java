@@ -87,8 +87,9 @@ class ImportController {
                     The body is a file. Its fields are the columns of the shop's own file, with
                     `shopId` for `id`, and some that only complete another field, such as
                     `subregion`. It needs a column for `name`, `shopId`, `sku`, `barcode` or `lwin`.
-                    Columns are also guessed from their values, and each attribute of a WooCommerce
-                    export gets a column after the file's last. `docs/merchant/wines.md` says how
+                    Without `columns`, they are recognised by their titles. Each attribute of a
+                    WooCommerce export gets a column after the file's last, and a field such as
+                    `price1500` gives a wine of that size. `docs/merchant/wines.md` says how
                     values are read, and how a row is matched to a wine.
 
                     The parameters `producer`, `type`, `country`, `bottleMl`, `price` (in minor
@@ -113,6 +114,19 @@ class ImportController {
                     - `WORD`: a value of the field, `NONE` if the `word` says nothing about it, or
                       `SKIP` to leave its rows out.
 
+                    With `guided=true`, as the console sends it, a new wine that lacks something is
+                    kept as a draft (`GET /api/products/imports/drafts`), which `incomplete` counts.
+                    An optional cell that cannot be read is ignored with a warning, and a producer
+                    loses the region behind its name. These questions are asked, too:
+
+                    - `PRICE_PER` for every file with prices. Its further answer `ALWAYS_CASE` means
+                      that each row is a case, and `CASE_SIZE` then asks for the bottles in the
+                      cases whose rows do not state them.
+                    - `VAT`: `INCLUDED`, or `EXCLUDED` to add the shop's rate if it has one.
+                    - `WORD` for the field `heading`, about each row with a single text: a type,
+                      `COUNTRY`, `REGION` or `PRODUCER` for the rows below it, or `WINE` if it is no
+                      heading. `HEADINGS` answers this for all headings that are not understood.
+
                     `GET /api/products/imports/jobs/{id}/remarks` explains the remarks.
                     """)
     @RolesAllowed("ADMIN")
@@ -122,9 +136,10 @@ class ImportController {
             ColumnChoice choice,
             @Valid ImportOptions options,
             @RequestParam(defaultValue = "") String answers,
+            @RequestParam(defaultValue = "false") boolean guided,
             @RequestBody byte[] file) {
         requireKnownParameters(request);
-        var list = lists.chosen(file, choice, options, answers);
+        var list = lists.chosen(file, choice, options, answers, guided);
         return ImportPreview.of(importing.plan(list), list);
     }
 
@@ -151,13 +166,17 @@ class ImportController {
             @Valid ImportOptions options,
             @RequestParam(defaultValue = "") String answers,
             @RequestParam(defaultValue = "false") boolean asDrafts,
+            @RequestParam(defaultValue = "false") boolean guided,
             @RequestBody byte[] file) {
         requireKnownParameters(request);
-        var list = lists.chosen(file, choice, options, answers);
+        var list = lists.chosen(file, choice, options, answers, guided);
         return idempotency.once(
                 caller,
                 request,
-                List.of(choice, options, answers, asDrafts, file),
+                // A key that was used with version 1.0.0 has to find the same request.
+                guided
+                        ? List.of(choice, options, answers, asDrafts, file, true)
+                        : List.of(choice, options, answers, asDrafts, file),
                 () -> {
                     var job =
                             importing
@@ -198,7 +217,7 @@ class ImportController {
             summary = "List the rows of an import that have faults or warnings",
             description =
                     """
-                    A row with a fault is left out. These codes are faults:
+                    A row with a fault is left out, unless it is `incomplete`. These codes are faults:
 
                     - `MISSING`, `INVALID`: the cell is empty or not allowed. `message` says what is
                       allowed.
@@ -318,6 +337,7 @@ class ImportController {
                 "initialStock",
                 "forSale",
                 "asDrafts",
+                "guided",
                 "priceFactor");
     }
 

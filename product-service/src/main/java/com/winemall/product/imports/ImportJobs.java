@@ -12,11 +12,13 @@ import com.winemall.starter.jobs.PollingJob;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,7 +44,9 @@ class ImportJobs implements PollingJob {
             (select count(*)::integer from product_import_wine w
              where w.import_id = product_import.id and w.held_back
                and (select p.status from product p where p.id = w.product_id) = 'DRAFT') as drafts,
-            (select count(*)::integer from photo_download d where d.import_id = product_import.id) as photos
+            (select count(*)::integer from photo_download d where d.import_id = product_import.id) as photos,
+            (select count(*)::integer from product_import_draft d
+             where d.import_id = product_import.id) as incomplete
             """;
 
     /// The timer holds this advisory lock while it stores a batch. PostgreSQL then grants the lock
@@ -51,6 +55,7 @@ class ImportJobs implements PollingJob {
     private static final String BATCH_LOCK = "hashtext('batch of an import')";
 
     private final ImportedWines imported;
+    private final IncompleteWines incomplete;
     private final ImportReversal reversal;
     private final PhotoDownloads photos;
     private final JdbcClient jdbc;
@@ -61,6 +66,7 @@ class ImportJobs implements PollingJob {
 
     ImportJobs(
             ImportedWines imported,
+            IncompleteWines incomplete,
             ImportReversal reversal,
             PhotoDownloads photos,
             JdbcClient jdbc,
@@ -69,6 +75,7 @@ class ImportJobs implements PollingJob {
             IdGenerator ids,
             Clock clock) {
         this.imported = imported;
+        this.incomplete = incomplete;
         this.reversal = reversal;
         this.photos = photos;
         this.jdbc = jdbc;
@@ -139,6 +146,7 @@ class ImportJobs implements PollingJob {
                         .param("endedAt", steps.isEmpty() ? now : null)
                         .query(ImportJob.class)
                         .single();
+        incomplete.replace(job.id(), planned, addresses);
         int number = 0;
         for (var batch : ImportWriter.batches(steps)) {
             jdbc.sql(
@@ -148,7 +156,12 @@ class ImportJobs implements PollingJob {
                     .param("steps", json.writeValueAsString(batch))
                     .update();
         }
-        photos.add(job.id(), addresses);
+        // The photos of an incomplete draft wait with it.
+        var ofWines = new LinkedHashMap<>(addresses);
+        planned.stream()
+                .filter(row -> row.outcome() == Outcome.INCOMPLETE)
+                .forEach(row -> ofWines.remove(Objects.requireNonNull(row.step()).id()));
+        photos.add(job.id(), ofWines);
         log.atInfo()
                 .addKeyValue("importId", job.id())
                 .addKeyValue("rows", planned.size())
@@ -208,11 +221,22 @@ class ImportJobs implements PollingJob {
             return work.get().is(id, Status.UNDOING);
         }
         imported.reconsider(id);
+        incomplete.deleteOf(id);
         jdbc.sql(
                         "update product_import set status = 'UNDOING', kept = 0, ended_at = null where id = :id")
                 .param("id", id)
                 .update();
         return true;
+    }
+
+    /// Counts completed drafts among the wines of their import, so that it can publish and undo them.
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void addCompleted(UUID id, ImportWriter.Stored stored, Set<ProductId> heldBack) {
+        imported.add(id, stored, heldBack);
+        jdbc.sql("update product_import set created = created + :created where id = :id")
+                .param("id", id)
+                .param("created", stored.created().size())
+                .update();
     }
 
     /// Stops the work on an import after the current batch. It does nothing to one that has ended.
@@ -282,13 +306,8 @@ class ImportJobs implements PollingJob {
                         .query((row, _) ->
                                 List.of(json.readValue(row.getString("steps"), ImportStep[].class)))
                         .single();
-        var heldBack =
-                batch.stream()
-                        .filter(step -> job.asDrafts() && step.addsPublishedWine())
-                        .map(ImportStep::id)
-                        .collect(Collectors.toSet());
-        var steps =
-                batch.stream().map(it -> heldBack.contains(it.id()) ? it.asDraft() : it).toList();
+        var heldBack = job.asDrafts() ? ImportStep.publishedAmong(batch) : Set.<ProductId>of();
+        var steps = ImportStep.holdingBack(batch, heldBack);
         var stored = writer.store(steps, job.wines());
         imported.add(job.id(), stored, heldBack);
         jdbc.sql(

@@ -42,8 +42,8 @@ final class ImportPlan {
     private final ImportMode mode;
     private final Map<String, String> defaults;
 
-    /// The number of the row that means a wine, by the wine's id.
-    private final Map<String, Integer> firstRows = new HashMap<>();
+    /// The row that means a wine, by the wine's id.
+    private final Map<String, FirstRow> firstRows = new HashMap<>();
 
     private final List<PlannedRow> rows = new ArrayList<>();
 
@@ -100,11 +100,24 @@ final class ImportPlan {
         // merchant knows.
         Map<String, String> cells = new HashMap<>(row.cells());
         cells.values().removeIf(String::isEmpty);
-        var sibling = mode == ImportMode.ROW_BY_ROW ? sibling(cells) : null;
+        if (mode == ImportMode.GUIDED) {
+            IncompleteWine.ignoreOptionalFaults(cells, remarks);
+            if (find(cells).stream().noneMatch(wine -> hasSameNames(wine, cells))) {
+                ProducerNames.align(cells);
+            }
+        }
+        var sibling = mode != ImportMode.ALL_OR_NOTHING ? sibling(cells) : null;
         if (sibling != null) {
             return otherBottling(row, cells, sibling, remarks);
         }
-        return addOrChange(row, cells, find(cells), remarks);
+        // Without its size, a Jeroboam would pass for the bottle of the same wine.
+        boolean isUnclear = mode == ImportMode.GUIDED && IncompleteWine.lacksIdentity(remarks);
+        var found = isUnclear ? known.withSku(KnownWines.sku(cells)) : find(cells);
+        return addOrChange(row, cells, found, remarks);
+    }
+
+    private static boolean hasSameNames(Map<String, String> wine, Map<String, String> cells) {
+        return Stream.of("name", "producer").allMatch(it -> Objects.equals(wine.get(it), cells.get(it)));
     }
 
     /// Returns the wine that has the row's SKU, if the row is another vintage or size of it.
@@ -177,7 +190,7 @@ final class ImportPlan {
                             "is needed: the shop has this wine as " + candidates));
             return PlannedRow.leftOut(row.number(), cells, remarks);
         }
-        if (mode == ImportMode.ROW_BY_ROW && KnownWines.isOtherWine(found.getFirst(), cells)) {
+        if (mode != ImportMode.ALL_OR_NOTHING && KnownWines.isOtherWine(found.getFirst(), cells)) {
             remarks.add(ImportRules.otherWine("name", found.getFirst()));
             return PlannedRow.leftOut(row.number(), cells, remarks);
         }
@@ -186,7 +199,7 @@ final class ImportPlan {
 
     private PlannedRow add(SheetRow row, Map<String, String> cells, List<ImportRemark> remarks) {
         defaults.forEach(cells::putIfAbsent);
-        if (mode == ImportMode.ROW_BY_ROW) {
+        if (mode != ImportMode.ALL_OR_NOTHING) {
             cells.putIfAbsent(ProductSheet.INITIAL_STOCK, "0");
             if (cells.containsKey("name")
                     && cells.putIfAbsent("producer", cells.get("name")) == null) {
@@ -213,12 +226,19 @@ final class ImportPlan {
         cells.put(ProductSheet.ID, id.toString());
         var step = new ImportStep(row.number(), id, true, false, Map.copyOf(cells));
         if (rules.apply(step, null, remarks) == null) {
-            return PlannedRow.leftOut(row.number(), cells, remarks);
+            if (mode != ImportMode.GUIDED || !cells.containsKey("name")) {
+                return PlannedRow.leftOut(row.number(), cells, remarks);
+            }
+            step = IncompleteWine.withoutFaultyCells(step, remarks);
         }
-        known.add(step.cells());
-        firstRows.put(id.toString(), row.number());
-        return new PlannedRow(
-                row.number(), Outcome.CREATED, step.cells(), step, List.of(), remarks);
+        if (!IncompleteWine.lacksIdentity(remarks)) {
+            known.add(step.cells());
+        } else if (cells.containsKey("sku")) {
+            known.addSku(KnownWines.sku(cells), step.cells());
+        }
+        firstRows.put(id.toString(), new FirstRow(row.number(), row.text("price")));
+        var outcome = ImportRemark.hasFault(remarks) ? Outcome.INCOMPLETE : Outcome.CREATED;
+        return new PlannedRow(row.number(), outcome, step.cells(), step, List.of(), remarks);
     }
 
     private PlannedRow change(
@@ -228,13 +248,20 @@ final class ImportPlan {
             List<ImportRemark> remarks) {
         var first = firstRows.get(idOf(wine));
         if (first != null) {
+            // With another price, it is probably another size or a wine whose name is cut short.
+            boolean mayBeOther =
+                    mode == ImportMode.GUIDED
+                            && !row.hasId()
+                            && row.text("sku").isEmpty()
+                            && !row.text("price").equals(first.price());
+            var field = mayBeOther && !cells.containsKey("bottleMl") ? "bottleMl" : "name";
             remarks.add(
                     ImportRemark.of(
-                            row.hasId() ? ProductSheet.ID : "name",
+                            row.hasId() ? ProductSheet.ID : field,
                             Code.DUPLICATE,
-                            first.toString(),
-                            "is the same wine as in row " + first));
-            return PlannedRow.leftOut(row.number(), wine, remarks);
+                            String.valueOf(first.number()),
+                            "is the same wine as in row " + first.number()));
+            return mayBeOther ? add(row, cells, remarks) : PlannedRow.leftOut(row.number(), wine, remarks);
         }
         remarks.removeIf(remark -> row.repeats(wine, remark.field()));
         keepOnlyChanges(row, cells, wine);
@@ -267,7 +294,7 @@ final class ImportPlan {
         if (ImportRemark.hasFault(remarks)) {
             return PlannedRow.leftOut(row.number(), wine, remarks);
         }
-        firstRows.put(idOf(wine), row.number());
+        firstRows.put(idOf(wine), new FirstRow(row.number(), row.text("price")));
         if (!KnownWines.sku(cells).isEmpty()) {
             known.addSku(KnownWines.sku(cells), wine);
         }
@@ -299,4 +326,6 @@ final class ImportPlan {
     private static String idOf(Map<String, String> wine) {
         return Objects.requireNonNull(wine.get(ProductSheet.ID));
     }
+
+    private record FirstRow(int number, String price) {}
 }

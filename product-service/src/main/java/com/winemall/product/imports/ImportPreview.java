@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 
 /// What an import of a list of wines would do.
 ///
+/// @param incomplete the rows that lack something, and are kept as drafts
 /// @param withoutSize the new wines that get 750 ml because nothing states their size
 /// @param withPhotos the wines for which the file has addresses of photos
 /// @param examples the first rows that add a wine, and the first that change one
@@ -18,6 +19,7 @@ record ImportPreview(
         int changed,
         int unchanged,
         int leftOut,
+        int incomplete,
         int withoutSize,
         int withPhotos,
         List<ExampleRow> examples,
@@ -26,7 +28,7 @@ record ImportPreview(
 
     private static final int NEW_WINES_MAX = 100;
     private static final int CHANGES_MAX = 1_000;
-    private static final List<String> SHOWN =
+    static final List<String> SHOWN =
             List.of(
                     "name",
                     "producer",
@@ -48,6 +50,7 @@ record ImportPreview(
                 PlannedRow.count(planned, Outcome.CHANGED),
                 PlannedRow.count(planned, Outcome.UNCHANGED),
                 PlannedRow.count(planned, Outcome.LEFT_OUT),
+                PlannedRow.count(planned, Outcome.INCOMPLETE),
                 (int) planned.stream().filter(PlannedRow::assumesSize).count(),
                 PhotoColumn.addresses(list.file(), planned).size(),
                 Stream.concat(

@@ -16,6 +16,11 @@ record ImportRemark(String field, Code code, boolean fault, String value, String
         return new ImportRemark(field, code, code.isFault, shortened(value), message);
     }
 
+    /// Returns the warning that the wine is imported without this cell.
+    ImportRemark ignored() {
+        return of(field, Code.IGNORED, value, "is left out, because it " + message);
+    }
+
     static String shortened(String value) {
         return value.codePoints()
                 .limit(VALUE_LENGTH_MAX)
@@ -27,7 +32,7 @@ record ImportRemark(String field, Code code, boolean fault, String value, String
         return remarks.stream().anyMatch(ImportRemark::fault);
     }
 
-    /// A row with a fault is left out. A row that has only warnings is imported.
+    /// A row with a fault is left out, or becomes an [IncompleteWine]. A row that has only warnings is imported.
     enum Code {
         MISSING(true),
         INVALID(true),

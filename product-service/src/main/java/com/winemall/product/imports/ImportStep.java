@@ -3,10 +3,13 @@ package com.winemall.product.imports;
 import com.winemall.contracts.ProductId;
 import com.winemall.product.catalogue.WineStatus;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /// What one row of a list is going to do to one wine. The steps of a running import are kept as
-/// JSON in `product_import_batch`, so a new field has to be nullable.
+/// JSON in `product_import_batch` and `product_import_draft`, so a new field has to be nullable.
 ///
 /// @param row as a spreadsheet shows it
 /// @param hasId whether the row named the wine by its id
@@ -18,14 +21,30 @@ record ImportStep(int row, ProductId id, boolean isNew, boolean hasId, Map<Strin
         return new ImportStep(0, id, false, true, cells);
     }
 
-    boolean addsPublishedWine() {
+    /// Returns the ids of the new wines that the steps would publish.
+    static Set<ProductId> publishedAmong(List<ImportStep> steps) {
+        return steps.stream()
+                .filter(ImportStep::addsPublishedWine)
+                .map(ImportStep::id)
+                .collect(Collectors.toSet());
+    }
+
+    static List<ImportStep> holdingBack(List<ImportStep> steps, Set<ProductId> heldBack) {
+        return steps.stream().map(it -> heldBack.contains(it.id()) ? it.asDraft() : it).toList();
+    }
+
+    private boolean addsPublishedWine() {
         var status = cells.getOrDefault(ProductSheet.STATUS, "");
         return isNew && (status.isEmpty() || status.equals(WineStatus.PUBLISHED.name()));
     }
 
-    ImportStep asDraft() {
+    private ImportStep asDraft() {
         Map<String, String> draft = new HashMap<>(cells);
         draft.put(ProductSheet.STATUS, WineStatus.DRAFT.name());
-        return new ImportStep(row, id, isNew, hasId, draft);
+        return with(draft);
+    }
+
+    ImportStep with(Map<String, String> otherCells) {
+        return new ImportStep(row, id, isNew, hasId, Map.copyOf(otherCells));
     }
 }

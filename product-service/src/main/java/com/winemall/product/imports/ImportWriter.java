@@ -97,7 +97,8 @@ class ImportWriter {
                         new RemarkedRow(
                                 step.row(),
                                 KnownWines.label(before == null ? step.cells() : before),
-                                faults));
+                                faults,
+                                null));
                 continue;
             }
             if (before == null) {

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/// Finds listed phrases in a text. The longest wins, so `Sauvignon Blanc` is a grape and no colour.
+/// Finds listed phrases in a text. The longest wins, so `Cheval Blanc` is a name and no colour.
 final class Phrases {
 
     /// The key of a word that is in no phrase.

@@ -40,6 +40,7 @@ record PlannedRow(
     /// stocks.
     static List<ImportStep> steps(List<PlannedRow> rows) {
         return rows.stream()
+                .filter(row -> row.outcome() != Outcome.INCOMPLETE)
                 .flatMap(row -> Stream.ofNullable(row.step()))
                 .sorted(Comparator.comparing(ImportStep::id))
                 .toList();
@@ -49,7 +50,11 @@ record PlannedRow(
         return rows.stream()
                 .filter(row -> !row.remarks().isEmpty())
                 .map(row ->
-                        new RemarkedRow(row.number(), KnownWines.label(row.wine()), row.remarks()))
+                        new RemarkedRow(
+                                row.number(),
+                                KnownWines.label(row.wine()),
+                                row.remarks(),
+                                row.outcome() == Outcome.INCOMPLETE ? true : null))
                 .toList();
     }
 
@@ -72,6 +77,8 @@ record PlannedRow(
         CREATED,
         CHANGED,
         UNCHANGED,
+        /// The row is kept as an [IncompleteWine].
+        INCOMPLETE,
         LEFT_OUT
     }
 }

@@ -4,7 +4,6 @@ import com.winemall.product.catalogue.Wine;
 import com.winemall.product.imports.ColumnReading.ReadingOption;
 import com.winemall.product.imports.ImportRemark.Code;
 import com.winemall.settings.ShopCurrency;
-import com.winemall.spreadsheets.ColumnEvidence;
 import com.winemall.spreadsheets.MappedFile;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -56,8 +55,18 @@ final class PriceColumn {
     private final NumberColumn numbers;
     private final double median;
     private final @Nullable Question unit;
+    private final @Nullable Question vat;
+    
+    /// Null if the shop has no rate, so that prices without VAT cannot be converted.
+    private final @Nullable BigDecimal vatFactor;
 
-    PriceColumn(MappedFile file, ShopCurrency currency, ImportOptions options, ImportMode mode) {
+    PriceColumn(
+            MappedFile file,
+            ShopCurrency currency,
+            @Nullable BigDecimal vatPercent,
+            ImportOptions options,
+            ImportMode mode) {
+        this.vatFactor = vatPercent == null ? null : BigDecimal.ONE.add(vatPercent.movePointLeft(2));
         this.currency = currency;
         this.options = options;
         var title = file.title(FIELD);
@@ -65,11 +74,7 @@ final class PriceColumn {
         boolean areWhole = cells.stream().allMatch(WHOLE.asMatchPredicate());
         boolean isProgram = mode == ImportMode.ALL_OR_NOTHING;
         // The shop's own file counts minor units, and so do programs, which use its titles.
-        this.isOwnFormat =
-                title.equals(FIELD)
-                        && (file.has(WineListLayout.SHOP_ID)
-                                || file.titles().contains("nonVintage")
-                                || (isProgram && areWhole));
+        this.isOwnFormat = isOwnFile(file) || (title.equals(FIELD) && isProgram && areWhole);
         this.hasForeignTitle =
                 SIGN_IN_TITLE
                         .matcher(title.toLowerCase(Locale.ROOT))
@@ -94,18 +99,35 @@ final class PriceColumn {
                 areWhole && !isOwnFormat && !isProgram && currency.digits() > 0
                         ? unit(title, certain)
                         : null;
+        this.vat = isAskedAbout(file, mode) ? vat(title, certain) : null;
     }
 
-    static boolean isPrice(String text) {
-        return matched(text).filter(it -> signs(it).allMatch(PriceColumn::isCurrency)).isPresent();
+    /// Whether the merchant has to say what the prices are for, and whether they include VAT. No
+    /// title tells that reliably.
+    static boolean isAskedAbout(MappedFile file, ImportMode mode) {
+        return mode == ImportMode.GUIDED
+                && !isOwnFile(file)
+                && !WineList.values(file, FIELD).isEmpty();
     }
 
-    static boolean isPriceWithCurrency(String text) {
-        return isPrice(text)
-                && matched(text).stream().flatMap(PriceColumn::signs).findAny().isPresent();
+    private static boolean isOwnFile(MappedFile file) {
+        return file.title(FIELD).equals(FIELD)
+                && (file.has(WineListLayout.SHOP_ID) || file.titles().contains("nonVintage"));
     }
 
-    static boolean isCurrency(String sign) {
+    private Question vat(String title, List<BigDecimal> prices) {
+        var choices =
+                Stream.of(Vat.values())
+                        .filter(option -> option == Vat.INCLUDED || vatFactor != null)
+                        .map(option ->
+                                ReadingOption.of(
+                                        option,
+                                        prices.stream().map(it -> gross(it, usualUnit(), option))))
+                        .toList();
+        return Question.aboutColumn(FIELD, Question.Kind.VAT, title, choices, null);
+    }
+
+    private static boolean isCurrency(String sign) {
         return SIGNS.containsKey(sign.toUpperCase(Locale.ROOT))
                 || SIGNS.values().stream().anyMatch(it -> it.contains(sign));
     }
@@ -128,12 +150,16 @@ final class PriceColumn {
                 Question.Kind.UNIT,
                 title,
                 choices,
-                ColumnEvidence.words(title).contains("cents") ? Unit.MINOR : byValues);
+                title.toLowerCase(Locale.ROOT).contains("cents") ? Unit.MINOR : byValues);
     }
 
     void read(WrittenRow row) {
+        var tax =
+                vat == null || row.text(FIELD).isEmpty()
+                        ? Optional.of(Vat.INCLUDED)
+                        : row.ask(vat).map(Vat::valueOf);
         var number = numbers.read(row).orElse(null);
-        if (number == null) {
+        if (number == null || tax.isEmpty()) {
             return;
         }
         if (number.signum() == 0) {
@@ -151,14 +177,14 @@ final class PriceColumn {
                 && !WrittenNumbers.isWhole(number)) {
             row.refuse(FIELD, "must be a whole number of minor units, such as 2299 for 22.99");
         } else if (unit == null) {
-            put(row, number, usualUnit());
+            put(row, number, usualUnit(), tax.get());
         } else {
-            row.ask(unit).ifPresent(answer -> put(row, number, Unit.valueOf(answer)));
+            row.ask(unit).ifPresent(answer -> put(row, number, Unit.valueOf(answer), tax.get()));
         }
     }
 
-    private void put(WrittenRow row, BigDecimal number, Unit chosen) {
-        var minor = rounded(minor(number, chosen));
+    private void put(WrittenRow row, BigDecimal number, Unit chosen, Vat tax) {
+        var minor = gross(number, chosen, tax);
         if (minor.compareTo(BigDecimal.valueOf(Wine.PRICE_MAX)) > 0) {
             row.refuse(FIELD, "is higher than any price that the shop allows");
             return;
@@ -215,6 +241,11 @@ final class PriceColumn {
                 .multiply(Objects.requireNonNullElse(options.priceFactor(), BigDecimal.ONE));
     }
 
+    private BigDecimal gross(BigDecimal number, Unit chosen, Vat tax) {
+        var minor = minor(number, chosen);
+        return rounded(tax == Vat.EXCLUDED ? minor.multiply(Objects.requireNonNull(vatFactor)) : minor);
+    }
+
     private static BigDecimal rounded(BigDecimal minor) {
         return minor.setScale(0, RoundingMode.HALF_UP);
     }
@@ -242,5 +273,10 @@ final class PriceColumn {
     private enum Unit {
         MAJOR,
         MINOR
+    }
+
+    private enum Vat {
+        INCLUDED,
+        EXCLUDED
     }
 }

@@ -86,6 +86,12 @@ record Question(
         UNIT,
         /// Whether the price of a row that names a case is that of the case or of one bottle.
         PRICE_PER,
-        WORD
+        WORD,
+        /// Whether the prices include VAT.
+        VAT,
+        /// The number of bottles in the cases whose rows do not state it.
+        CASE_SIZE,
+        /// What the headings that the shop does not understand stand for.
+        HEADINGS
     }
 }

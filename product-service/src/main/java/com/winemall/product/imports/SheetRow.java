@@ -22,8 +22,10 @@ record SheetRow(
     static final Pattern UUID_FORMAT =
             Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
+    /// Whether the row is no wine, or may be none.
     boolean isSkipped() {
-        return remarks.stream().anyMatch(it -> it.code() == ImportRemark.Code.SKIPPED);
+        return remarks.stream()
+                .anyMatch(it -> it.code() == ImportRemark.Code.SKIPPED || it.field().equals(Headings.FIELD));
     }
 
     boolean hasId() {

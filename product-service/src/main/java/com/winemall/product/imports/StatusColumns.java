@@ -30,14 +30,6 @@ final class StatusColumns {
 
     private final Map<List<String>, Question> questions = new HashMap<>();
 
-    static boolean isStatus(String text) {
-        return meaning(text, STATUSES) != null;
-    }
-
-    static boolean isYesOrNo(String text) {
-        return meaning(text, YES_OR_NO) != null;
-    }
-
     void read(WrittenRow row) {
         for (var field : FLAGS) {
             ask(row, field, field, YES_OR_NO).ifPresent(it -> row.put(field, it));
@@ -46,6 +38,9 @@ final class StatusColumns {
                 .flatMap(it -> ask(row, STATUS, it, STATUSES).stream())
                 .min(Comparator.comparing(STATUSES::indexOf))
                 .ifPresent(it -> row.put(STATUS, it));
+        ask(row, "archived", "archived", YES_OR_NO)
+                .filter(Boolean::parseBoolean)
+                .ifPresent(_ -> row.put(STATUS, "ARCHIVED"));
     }
 
     private Optional<String> ask(

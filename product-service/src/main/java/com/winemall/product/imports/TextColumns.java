@@ -37,6 +37,9 @@ final class TextColumns {
     }
 
     private void readNames(WrittenRow row) {
+        if (!row.cell("name").contains(row.text("restOfName"))) {
+            row.put("name", (row.cell("name") + " " + row.text("restOfName")).strip());
+        }
         if (WrittenWords.isInternalCode(row.cell("producer"))) {
             ignoreCode(row, "producer");
         }
@@ -98,7 +101,7 @@ final class TextColumns {
     }
 
     private static void inferCountry(WrittenRow row) {
-        Stream.of("region", "subregion", "appellation", "type", "category", "style", "tags", "name")
+        Stream.of("region", "subregion", "appellation", "type", "category", "style", "tags")
                 .map(row::text)
                 .filter(it -> !it.isEmpty())
                 .flatMap(

@@ -10,14 +10,16 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Reads the type of a wine from up to four columns. Each text in them has one meaning, which the
-/// merchant can change.
+/// Reads the type of a wine from its columns and its heading. Each text in them has one meaning,
+/// which the merchant can change. No type is guessed from a name.
 final class TypeColumns {
 
     private static final String FIELD = "type";
 
     /// The first of these fields that a list has is its main column of types.
-    static final List<String> SOURCES = List.of(FIELD, "category", "colour", "style");
+    private static final List<String> SOURCES = List.of(FIELD, "category", "colour", "style");
+
+    private static final List<String> PLACES = List.of("appellation", "subregion", "region");
 
     private final List<String> sources;
     private final Readings readings;
@@ -31,17 +33,23 @@ final class TypeColumns {
 
     void read(WrittenRow row) {
         row.take(FIELD);
+        // Many lists call a Champagne white, and tell its type only by its region.
+        boolean asksPlaces =
+                row.isGuided() && sources.stream().noneMatch(it -> words(row.text(it)).namesStyle());
+        var places = PLACES.stream().filter(it -> asksPlaces && words(row.text(it)).namesStyle()).toList();
         var asked =
-                sources.stream()
+                Stream.concat(sources.stream(), places.stream())
                         .filter(it -> !row.text(it).isEmpty())
                         .map(it -> question(it, row.text(it)))
                         .toList();
         // If one column says beer, the merchant need not explain the words in the others.
         var skipping =
                 asked.stream().filter(it -> Question.SKIP.equals(readings.answer(it))).findFirst();
+        var answers =
+                skipping.map(List::of).orElse(asked).stream().flatMap(it -> row.ask(it).stream());
         var types =
-                skipping.map(List::of).orElse(asked).stream()
-                        .flatMap(it -> row.ask(it).stream())
+                Stream.concat(answers, Stream.of(row.text(Headings.TYPE)))
+                        .filter(it -> !it.isEmpty())
                         .map(WineType::valueOf)
                         .distinct()
                         .toList();
@@ -58,10 +66,17 @@ final class TypeColumns {
                         .sorted(Comparator.comparing(TypeWords.PRECEDENCE::indexOf))
                         .toList();
         var candidates = styles.isEmpty() ? types : styles;
-        put(row, candidates.getFirst(), candidates.size() > 1);
+        // A red wine from Champagne or Sauternes is probably a still and dry one.
+        boolean isRedOfWhiteRegion =
+                types.contains(WineType.RED)
+                        && !styles.contains(WineType.FORTIFIED)
+                        && !styles.isEmpty()
+                        && !places.isEmpty();
+        put(row, candidates.getFirst(), candidates.size() > 1 || isRedOfWhiteRegion);
     }
 
     private Question question(String source, String text) {
+        boolean isMain = sources.indexOf(source) <= 0;
         return questions.computeIfAbsent(
                 List.of(source, text),
                 _ ->
@@ -70,19 +85,7 @@ final class TypeColumns {
                                 source,
                                 text,
                                 List.of(WineType.values()),
-                                words(text)
-                                        .meaning(
-                                                source.equals(sources.getFirst())
-                                                        && !isShelfOfCountry(text))));
-    }
-
-    /// The unknown words of a path such as `Wein/Frankreich/Loire` are places and producers.
-    private boolean isShelfOfCountry(String text) {
-        var steps = text.split("[/>]", -1);
-        return steps.length > 1
-                && words(steps[0]).isCertainCategory()
-                && Stream.of(steps)
-                        .anyMatch(it -> WrittenWords.countryAmong(it.strip()).isPresent());
+                                words(text).meaning(isMain)));
     }
 
     /// Many lists call a Champagne or a Sauternes white. A colour in a name, as in Cheval Blanc,
@@ -93,8 +96,7 @@ final class TypeColumns {
         boolean hasOtherStyle =
                 row.mayComplete()
                         && (described.namesOtherGoods()
-                                || (TypeWords.COLOURS.contains(type)
-                                        && !TypeWords.COLOURS.containsAll(described.types())));
+                                || (TypeWords.COLOURS.contains(type) && described.namesStyle()));
         if (isDisputed
                 || hasOtherStyle
                 || named(BottlingColumns.VARIANTS.stream().map(row::text)).stream()
@@ -107,19 +109,10 @@ final class TypeColumns {
         var variants = named(BottlingColumns.VARIANTS.stream().map(row::text));
         var tags = WrittenWords.list(row.text("tags"));
         var types = variants.isEmpty() ? named(tags.stream()) : variants;
-        var described = described(row);
-        if (described.namesOtherGoods()) {
-            return;
-        }
-        if (types.size() == 1 && tags.stream().noneMatch(it -> words(it).namesOtherGoods())) {
+        if (types.size() == 1
+                && !described(row).namesOtherGoods()
+                && tags.stream().noneMatch(it -> words(it).namesOtherGoods())) {
             put(row, types.getFirst(), false);
-        } else {
-            TypeWords.of(row.text("name")).types().stream()
-                    .filter(it -> !TypeWords.COLOURS.contains(it))
-                    .findFirst()
-                    .or(described::likely)
-                    .or(() -> TypeWords.of(row.text("grapes") + " " + row.text("tags")).likely())
-                    .ifPresent(it -> row.infer(FIELD, it));
         }
     }
 
@@ -133,7 +126,7 @@ final class TypeColumns {
 
     private TypeWords described(WrittenRow row) {
         Set<String> kinds = new LinkedHashSet<>(TypeWords.of(row.text("name")).kinds());
-        Stream.concat(sources.stream(), Stream.of("appellation", "subregion", "region"))
+        Stream.concat(sources.stream(), PLACES.stream())
                 .forEach(it -> kinds.addAll(words(row.text(it)).kinds()));
         return new TypeWords(kinds);
     }

@@ -1,11 +1,8 @@
 package com.winemall.product.imports;
 
 import com.winemall.product.catalogue.WineType;
-import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// What the words of a text say about the type of a wine.
@@ -28,7 +25,6 @@ record TypeWords(Set<String> kinds) {
     private static final String WINE = "WINE";
     private static final String OTHER = "OTHER";
     private static final String UNCLEAR = "UNCLEAR";
-    private static final String LIKELY = "LIKELY_";
     private static final Phrases PHRASES = phrases();
 
     static TypeWords of(String text) {
@@ -68,30 +64,13 @@ record TypeWords(Set<String> kinds) {
                 && types().getFirst().name().equals(meaning(true));
     }
 
+    /// Whether the text names a type that is no colour, as `Champagne` does.
+    boolean namesStyle() {
+        return !COLOURS.containsAll(types());
+    }
+
     boolean namesOtherGoods() {
         return kinds.contains(OTHER);
-    }
-
-    /// Whether the text may be a category in a list of drinks.
-    boolean isCategory() {
-        return !types().isEmpty() || !Collections.disjoint(kinds, Set.of(WINE, OTHER, UNCLEAR));
-    }
-
-    /// Whether the text shows a column of categories under any title.
-    boolean isCertainCategory() {
-        return isCategory() && !kinds.contains(Phrases.UNKNOWN) && !kinds.contains(UNCLEAR);
-    }
-
-    /// Returns the type that a name suggests: by a word for it, or else by its first grape or
-    /// place.
-    Optional<WineType> likely() {
-        var hinted =
-                kinds.stream()
-                        .filter(it -> it.startsWith(LIKELY))
-                        .map(it -> WineType.valueOf(it.substring(LIKELY.length())));
-        return namesOtherGoods()
-                ? Optional.empty()
-                : Stream.concat(types().stream(), hinted).findFirst();
     }
 
     /// Places are known words, unless they would hide a word such as that in `Crémant d'Alsace`.

@@ -6,6 +6,7 @@ import com.winemall.settings.ShopCurrency;
 import com.winemall.spreadsheets.ImportField;
 import com.winemall.spreadsheets.MappedFile;
 import com.winemall.spreadsheets.SpreadsheetReader;
+import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -14,6 +15,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// A list of wines whose columns are chosen. It gives each column one reading, and converts each
 /// row by it to a [SheetRow] (ADR 84).
@@ -36,6 +39,18 @@ final class WineList {
     private static final Set<String> SPECIAL_NUMBERS =
             Set.of("vintage", "bottleMl", "packSize", "abv");
 
+    /// The fields for the price of one size, such as `price1500`, the usual bottle first.
+    private static final List<String> PRICES_BY_SIZE =
+            WineListLayout.LAYOUT.fields().stream()
+                    .map(ImportField::name)
+                    .filter(it -> it.matches("price\\d+"))
+                    .toList();
+
+    /// A row with several prices has these only for its first size.
+    private static final Set<String> OF_FIRST_SIZE =
+            Set.of("barcode", "lwin", ProductSheet.INITIAL_STOCK);
+
+    private static final String PRICE = "price";
     private static final String HANDLE = "handle";
 
     private final MappedFile file;
@@ -59,6 +74,7 @@ final class WineList {
             ImportMode mode,
             Readings readings,
             ShopCurrency currency,
+            @Nullable BigDecimal vatPercent,
             int thisYear) {
         this.readings = readings;
         this.file = file;
@@ -74,7 +90,7 @@ final class WineList {
         this.texts = new TextColumns(file);
         this.bottlings = new BottlingColumns(file, mode, thisYear);
         this.alcohol = new AlcoholColumn(file);
-        this.prices = new PriceColumn(file, currency, options, mode);
+        this.prices = new PriceColumn(file, currency, vatPercent, options, mode);
         this.numbers =
                 ProductField.ALL.stream()
                         .filter(it -> file.has(it.name()) && !SPECIAL_NUMBERS.contains(it.name()))
@@ -82,48 +98,87 @@ final class WineList {
                         .toList();
     }
 
-    /// Returns the cells of a field's column that have a value.
+    /// Returns the cells of a field's column that have a value. All prices count as one column.
     static List<String> values(MappedFile file, String field) {
+        var fields = field.equals(PRICE) ? priceFields(file) : List.of(field);
         return file.allRows().stream()
-                .map(row -> row.get(field))
+                .flatMap(row -> fields.stream().map(row::get))
                 .filter(it -> !it.isEmpty() && !WrittenWords.isPlaceholder(it))
                 .toList();
+    }
+
+    private static List<String> priceFields(MappedFile file) {
+        return Stream.concat(Stream.of(PRICE), PRICES_BY_SIZE.stream()).filter(file::has).toList();
     }
 
     /// Converts the rows one after the other, so that a large list is not held in memory twice.
     void forEachRow(Consumer<SheetRow> action) {
         Map<String, MappedFile.Row> firstVariants = new HashMap<>();
-        for (var row : file.rows()) {
+        var headings = new Headings(file.titles(), readings);
+        boolean mayHaveHeadings =
+                mode == ImportMode.GUIDED
+                        && file.has("name")
+                        && !file.has(HANDLE)
+                        && !values(file, PRICE).isEmpty();
+        for (var row : file.allRows()) {
+            // A printed list repeats its titles on each page.
+            if (row.cells().equals(file.titles())
+                    || (mayHaveHeadings && headings.take(row, action))) {
+                continue;
+            }
             var first =
                     row.get(HANDLE).isEmpty()
                             ? null
                             : firstVariants.putIfAbsent(row.get(HANDLE), row);
-            if (first == null) {
-                action.accept(read(row, row::get));
-            } else if (!isOnlyForPicture(row)) {
+            if (first == null && !isEmptyExcept(row, "")) {
+                readSizes(row, headings.completing(row), action);
+            } else if (first != null && !isEmptyExcept(row, HANDLE)) {
                 UnaryOperator<String> completed =
                         field ->
                                 row.get(field).isEmpty() && !OF_EACH_VARIANT.contains(field)
                                         ? first.get(field)
                                         : row.get(field);
-                action.accept(read(row, completed));
+                readSizes(row, completed, action);
             }
         }
     }
 
-    /// Shopify adds a row for each further picture of a product.
-    private static boolean isOnlyForPicture(MappedFile.Row row) {
+    /// Gives a wine for each size that has a price in a column of its own.
+    private void readSizes(
+            MappedFile.Row row, UnaryOperator<String> written, Consumer<SheetRow> action) {
+        var priced = priceFields(file).stream().filter(it -> hasAmount(row.get(it))).toList();
+        for (var price : priced.isEmpty() ? List.of(PRICE) : priced) {
+            UnaryOperator<String> ofSize =
+                    field ->
+                            switch (field) {
+                                case PRICE -> row.get(price);
+                                case "bottleMl" -> price.substring(PRICE.length()) + "ml";
+                                default ->
+                                        OF_FIRST_SIZE.contains(field) && priced.indexOf(price) > 0
+                                                ? ""
+                                                : written.apply(field);
+                            };
+            action.accept(read(row, price.equals(PRICE) ? written : ofSize));
+        }
+    }
+
+    private static boolean hasAmount(String cell) {
+        return cell.chars().anyMatch(it -> it >= '1' && it <= '9');
+    }
+
+    /// Shopify adds a row with only the handle for each further picture of a product.
+    private static boolean isEmptyExcept(MappedFile.Row row, String exception) {
         return WineListLayout.LAYOUT.fields().stream()
                 .map(ImportField::name)
                 .filter(field -> !field.equals(PhotoColumn.FIELD))
-                .allMatch(field -> field.equals(HANDLE) || row.get(field).isEmpty());
+                .allMatch(field -> field.equals(exception) || row.get(field).isEmpty());
     }
 
     /// Reads all cells of a wine, so that all its faults are named at once.
     private SheetRow read(MappedFile.Row source, UnaryOperator<String> written) {
         var row = new WrittenRow(source.number(), written, readings, mode);
         ProductSheet.COLUMNS.stream()
-                .filter(file::has)
+                .filter(column -> file.has(column) || !written.apply(column).isEmpty())
                 .forEach(column -> row.put(column, row.text(column)));
         row.putIfAny(ProductSheet.ID, source.get(WineListLayout.SHOP_ID).toLowerCase(Locale.ROOT));
         types.read(row);
@@ -135,7 +190,6 @@ final class WineList {
         bottlings.read(row);
         alcohol.read(row);
         prices.read(row);
-        checkSalePrice(source, row);
         numbers.forEach(column -> column.convert(row));
         checkStock(row);
         checkDamage(source, row);
@@ -143,22 +197,10 @@ final class WineList {
         return row.converted();
     }
 
-    /// WooCommerce sells at the sale price if there is one, so the import may raise the price.
-    private void checkSalePrice(MappedFile.Row source, WrittenRow row) {
-        var sale = source.under("Sale price");
-        if (file.has("price") && !sale.isEmpty() && !sale.equals(row.text("price"))) {
-            row.remark(
-                    "price",
-                    Code.IGNORED,
-                    sale,
-                    "is the regular one, and the sale price is left out");
-        }
-    }
-
     /// Shopify counts below zero when it has sold more than it had.
     private void checkStock(WrittenRow row) {
         var stock = ProductSheet.INITIAL_STOCK;
-        if (row.cell(stock).startsWith("-") && mode == ImportMode.ROW_BY_ROW) {
+        if (row.cell(stock).startsWith("-") && mode != ImportMode.ALL_OR_NOTHING) {
             row.put(stock, 0);
             row.remark(stock, Code.IGNORED, "is negative, so the wine starts without stock");
         } else if (!Set.of("", "1").contains(row.cell("packSize"))

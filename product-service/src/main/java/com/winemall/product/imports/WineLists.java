@@ -38,14 +38,16 @@ class WineLists {
     }
 
     /// Reads a file by the merchant's choice of columns and answers.
-    WineList chosen(byte[] file, ColumnChoice choice, ImportOptions options, String answers) {
+    WineList chosen(
+            byte[] file, ColumnChoice choice, ImportOptions options, String answers, boolean isGuided) {
         var sheet = sheet(file);
         var mapped = choices.read(WineListLayout.LAYOUT, sheet, choice);
         var readings =
                 new Readings(
                         Readings.parse(answers),
                         mapped.fingerprint().map(remembered::of).orElse(Map.of()));
-        return list(sheet, mapped, options, ImportMode.ROW_BY_ROW, readings);
+        var mode = isGuided ? ImportMode.GUIDED : ImportMode.ROW_BY_ROW;
+        return list(sheet, mapped, options, mode, readings);
     }
 
     /// Keeps the choice of columns and the answers of a list that has been planned.
@@ -62,7 +64,7 @@ class WineLists {
         var sheet = SpreadsheetReader.read(file);
         return list(
                 sheet,
-                ColumnMapping.read(WineListLayout.BY_TITLES, sheet, ColumnChoice.NONE),
+                ColumnMapping.read(WineListLayout.OF_PROGRAMS, sheet, ColumnChoice.NONE),
                 ImportOptions.NONE,
                 ImportMode.ALL_OR_NOTHING,
                 new Readings(Map.of(), Map.of()));
@@ -87,6 +89,7 @@ class WineLists {
                 mode,
                 readings,
                 shop.currency(),
+                shop.vat().percent(),
                 clock.instant().atZone(shop.region().zone()).getYear());
     }
 }

@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /// Reads numbers as people write them in a list of wines. Each method returns empty if the text is
 /// not such a number; it never picks some digits out of another text.
@@ -71,10 +70,6 @@ final class WrittenNumbers {
                         mark.read(written.group(2))
                                 .filter(WrittenNumbers::isWhole)
                                 .map(it -> written.group(1).isEmpty() ? it : it.negate()));
-    }
-
-    static boolean isCount(String text) {
-        return Stream.of(DecimalMark.values()).anyMatch(it -> count(text, it).isPresent());
     }
 
     static boolean isWhole(BigDecimal number) {

@@ -47,7 +47,11 @@ final class WrittenRow {
     /// Whether other cells may fill an empty one. A row with an id is from the shop's own file, in
     /// which an empty cell is meant to be empty.
     boolean mayComplete() {
-        return mode == ImportMode.ROW_BY_ROW && cell(ProductSheet.ID).isEmpty();
+        return mode != ImportMode.ALL_OR_NOTHING && cell(ProductSheet.ID).isEmpty();
+    }
+
+    boolean isGuided() {
+        return mode == ImportMode.GUIDED && mayComplete();
     }
 
     void put(String field, Object value) {

@@ -199,9 +199,9 @@ class ColumnReadingsTest {
                     """
                     Price;Pack         = 20;12         = LEFT_OUT packSize:OPEN_QUESTION
                     Bottle price;Pack  = 20;12         = 2000||1
-                    Case price;Pack    = 240;12        = 24000||12
+                    Price (case);Pack  = 240;12        = 24000||12
                     Price              = 1995          = LEFT_OUT price:OPEN_QUESTION
-                    price_in_cents     = 1995          = 1995||
+                    Price (cents)      = 1995          = 1995||
                     Price              = 12 50         = LEFT_OUT price:INVALID
                     Price (USD)        = 20            = LEFT_OUT price:OTHER_CURRENCY
                     Price;Currency     = 20;GBP        = LEFT_OUT price:OTHER_CURRENCY

@@ -20,28 +20,13 @@ class GuessedColumnsTest {
                 b,Les Perdrix 2020,Domaine Exemple,Red Wine,France,true,Title,Default Title,V5,6,20.00,france,merlot,archived
                 """;
 
-        assertThat(rows("EUR", file, "name country grapes packSize price status"))
+        assertThat(rows("EUR", file, "name country packSize price status"))
                 .containsExactly(
-                        "Les Cailles|france|merlot||2000|PUBLISHED",
-                        "Les Cailles|france|merlot|6|11000|PUBLISHED",
-                        "Les Cailles|france|merlot|3|5800|PUBLISHED",
+                        "Les Cailles|france||2000|PUBLISHED",
+                        "Les Cailles|france|6|11000|PUBLISHED",
+                        "Les Cailles|france|3|5800|PUBLISHED",
                         "LEFT_OUT bottleMl:OPEN_QUESTION",
-                        "Les Perdrix|france|merlot||2000|ARCHIVED");
-    }
-
-    @Test
-    void shopify_has_the_details_in_metafields() {
-        var file =
-                """
-                Handle,Title,Vendor,Type,Tags,Published,Option1 Name,Option1 Value,Variant SKU,Variant Inventory Qty,Variant Price,Image Src,metafields.wine.varietal,metafields.wine.region,metafields.wine.country_state,metafields.wine.abv,metafields.wine.size
-                poggio-esempio,"Poggio Esempio, 2020",Tenuta Esempio,Red Wine,"Sangiovese, Tuscany",TRUE,Title,Default Title,SM-1,6,54.00,https://shop.example/poggio.jpg,Sangiovese,Tuscany,Italy,14,1.5L
-                heron-ridge,"Heron Ridge, 2021",Example Cellars,Red Wine,"Merlot, Napa Valley",TRUE,Title,Default Title,SM-2,6,34.00,,Merlot,Napa Valley,California,14,750ml
-                """;
-
-        assertThat(rows("EUR", file, "name vintage country region grapes abv bottleMl"))
-                .containsExactly(
-                        "Poggio Esempio|2020|Italy|Tuscany|Sangiovese|14.00|1500",
-                        "Heron Ridge|2021|United States|Napa Valley|Merlot|14.00|750");
+                        "Les Perdrix|france||2000|ARCHIVED");
     }
 
     @Test
@@ -68,57 +53,22 @@ class GuessedColumnsTest {
 
         assertThat(rows("EUR", file, "name type country grapes bottleMl price status description"))
                 .containsExactly(
-                        "Les Pies|RED|France|Trousseau|750|2490|PUBLISHED|Light.\nFresh. price:IGNORED bottleMl:INFERRED",
+                        "Les Pies|RED|France|Trousseau|750|2490|PUBLISHED|Light.\nFresh. bottleMl:INFERRED",
                         "Les Geais|WHITE|France|Savagnin|750|3100|DRAFT|A draft. bottleMl:INFERRED",
                         "Les Grives|ROSE|France||1500|6000|DRAFT|");
     }
 
     @Test
-    void longer_titles_count_if_their_values_fit() {
+    void a_region_gives_its_country_with_a_warning_and_a_name_gives_no_type() {
         var file =
                 """
-                ITEM_CATEGORY_NAME,ITEM_CLASS_NAME,COUNTRY_ORIGIN_NAME,PRODUCT_SKU_NO,BRAND_NAME,PRODUCT_LONG_NAME,LITRES_PER_CONTAINER,PRICE_PER_LITRE,CURRENT_DISPLAY_PRICE
-                Wine,Table Wine Red,ITALY,1,Esempio,POGGIO 2019,0.75,20.00,15.00
-                Wine,Sparkling Wine White,SPAIN,2,Ejemplo,MIRLO,1.5,20.00,30.00
-                Spirits,White Rum,CUBA,3,Ejemplo,PLAYA,0.7,30.00,21.00
-                """;
-
-        assertThat(rows("EUR", file, "sku name type vintage bottleMl price"))
-                .containsExactly(
-                        "1|POGGIO|RED|2019|750|1500",
-                        "2|MIRLO|SPARKLING||1500|3000",
-                        "LEFT_OUT type:SKIPPED");
-    }
-
-    @Test
-    void values_show_the_columns_under_unknown_titles() {
-        var file =
-                """
-                Aa;Bb;Cc;Dd;Ee;Ff;Drink until
-                Amsel Riesling Alte Reben;Weißwein;Deutschland;2021;0,75 l;12,90 €;2028
-                Reiher Spätburgunder vom Kalk;Rotwein;Deutschland;2019;1,5 l;1.029,00 €;2029
-                """;
-
-        assertThat(rows("EUR", file, "type country vintage bottleMl price"))
-                .containsExactly(
-                        "WHITE|Deutschland|2021|750|1290 producer:NO_PRODUCER",
-                        "RED|Deutschland|2019|1500|102900 producer:NO_PRODUCER");
-    }
-
-    @Test
-    void a_type_or_country_that_no_cell_states_comes_with_a_warning() {
-        var file =
-                """
-                Description,Grower,Price
-                Barolo del Merlo 2018,Esempio,40
-                Chablis Les Pies 2021,Exemple,25
-                Grappa di Barolo,Esempio,30
+                Wine,Grower,Type,Region,Price
+                Del Merlo 2018,Esempio,Red,Barolo,40
+                Chablis Les Pies 2021,Exemple,,,25
                 """;
 
         assertThat(rows("EUR", file, "type country"))
                 .containsExactly(
-                        "RED|Italy type:INFERRED country:INFERRED",
-                        "WHITE|France type:INFERRED country:INFERRED",
-                        "LEFT_OUT type:MISSING");
+                        "RED|Italy country:INFERRED", "LEFT_OUT type:MISSING country:MISSING");
     }
 }

@@ -44,18 +44,40 @@ final class PlannedLists {
     }
 
     List<PlannedRow> plan(byte[] file, ImportOptions options, ImportMode mode) {
-        return plan(list(file, options, mode, new Readings(Map.of(), Map.of())));
+        return plan(list(file, options, mode, new Readings(Map.of(), Map.of()), null));
     }
 
     ImportPreview preview(String file, Readings readings) {
-        var list = list(file.getBytes(UTF_8), ImportOptions.NONE, ImportMode.ROW_BY_ROW, readings);
+        var list = list(file.getBytes(UTF_8), ImportOptions.NONE, ImportMode.ROW_BY_ROW, readings, null);
         return ImportPreview.of(plan(list), list);
     }
 
-    private WineList list(byte[] file, ImportOptions options, ImportMode mode, Readings readings) {
+    /// Plans a list as the console does, in a shop with 20 % VAT.
+    ///
+    /// @param columns null for the proposed ones
+    /// @param answers by the word of their question, or else by its kind
+    List<PlannedRow> guided(String file, String columns, Map<String, String> answers) {
+        Map<String, String> given = new HashMap<>();
+        while (true) {
+            var list = list(file.getBytes(UTF_8), ImportOptions.NONE, ImportMode.GUIDED, new Readings(given, Map.of()), columns);
+            var planned = plan(list);
+            var before = Map.copyOf(given);
+            for (var reading : list.readings().of(list.file())) {
+                for (var question : reading.questions()) {
+                    var subject = question.word() == null ? question.kind().name() : question.word();
+                    given.computeIfAbsent(question.id(), _ -> answers.get(subject));
+                }
+            }
+            if (given.equals(before)) {
+                return planned;
+            }
+        }
+    }
+
+    private WineList list(byte[] file, ImportOptions options, ImportMode mode, Readings readings, String columns) {
         var sheet = WineLists.sheet(file);
-        var mapped = ColumnMapping.read(WineListLayout.LAYOUT, sheet, ColumnChoice.NONE);
-        return new WineList(sheet, mapped, options, mode, readings, currency, 2026);
+        var mapped = ColumnMapping.read(WineListLayout.LAYOUT, sheet, new ColumnChoice(null, columns));
+        return new WineList(sheet, mapped, options, mode, readings, currency, BigDecimal.valueOf(20), 2026);
     }
 
     private List<PlannedRow> plan(WineList list) {
@@ -112,9 +134,10 @@ final class PlannedLists {
     /// Plans a list for an empty shop, and returns the cells and warnings of each new wine, or else
     /// the row's verdict.
     static List<String> rows(String currency, String file, String columns) {
-        return new PlannedLists(currency)
-                .plan(file).stream()
-                        .map(row -> verdict(row).replace("CREATED", cells(row, columns)))
-                        .toList();
+        return rows(new PlannedLists(currency).plan(file), columns);
+    }
+
+    static List<String> rows(List<PlannedRow> rows, String columns) {
+        return rows.stream().map(row -> verdict(row).replace("CREATED", cells(row, columns))).toList();
     }
 }

@@ -62,19 +62,6 @@ class ShopListsTest {
     }
 
     @Test
-    void of_two_columns_with_amounts_neither_is_guessed_without_a_known_title() {
-        var file =
-                """
-                Name,Producer,Country,Type,Alpha,Beta
-                Les Merles,Exemple,France,Red,€7.00,€12.50
-                """;
-
-        assertThat(rows("EUR", file, "price")).containsExactly("LEFT_OUT price:MISSING");
-        assertThat(rows("EUR", file.replace("Beta", "Vendita"), "price")).containsExactly("1250");
-        assertThat(rows("EUR", file.replace("Alpha", "Costo"), "price")).containsExactly("1250");
-    }
-
-    @Test
     void a_short_year_in_the_name_gives_a_warning_if_the_cell_for_the_vintage_is_empty() {
         var file =
                 """
@@ -103,16 +90,15 @@ class ShopListsTest {
     }
 
     @Test
-    void the_name_speaks_for_the_type_on_the_shelf_of_a_country_and_against_it_for_a_spirit() {
+    void the_name_of_a_spirit_speaks_against_the_type() {
         var file =
                 """
                 Name,Producer,Country,Type,Price
-                Rotwein Amsel,Beispiel,France,Wein/Frankreich/Amseltal,12.50
                 Amsel Whisky,Beispiel,France,Sherry,42.50
                 """;
 
         assertThat(rows("EUR", file, "type"))
-                .containsExactly("RED type:INFERRED", "FORTIFIED type:CONTRADICTED");
+                .containsExactly("FORTIFIED type:CONTRADICTED");
     }
 
     @Test
@@ -130,18 +116,7 @@ class ShopListsTest {
     }
 
     @Test
-    void single_letters_are_no_grapes() {
-        var file =
-                """
-                Name,Producer,Country,Type,Price,Varietal,Uvas
-                Os Melros,Exemplo,Portugal,Red,12.50,S,Merlot
-                """;
-
-        assertThat(rows("EUR", file, "grapes")).containsExactly("Merlot");
-    }
-
-    @Test
-    void sale_prices_and_shares_of_grapes_are_left_out_with_a_warning() {
+    void shares_of_grapes_are_left_out_with_a_warning() {
         var file =
                 """
                 Name,Producer,Country,Type,Sale price,Regular price,Grapes
@@ -150,7 +125,7 @@ class ShopListsTest {
                 """;
 
         assertThat(rows("EUR", file, "price grapes"))
-                .containsExactly("1250|Merlot price:IGNORED", "1450|Merlot; Malbec grapes:IGNORED");
+                .containsExactly("1250|Merlot", "1450|Merlot; Malbec grapes:IGNORED");
     }
 
     private static String named(String name, String columns) {

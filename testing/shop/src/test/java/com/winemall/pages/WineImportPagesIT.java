@@ -31,6 +31,8 @@ class WineImportPagesIT extends ConsoleTest {
     private static final String PAGE = "/console/wine-import";
     private static final String JOBS = "/api/products/imports/jobs";
 
+    private static final Page.GetByLabelOptions EXACT_LABEL = new Page.GetByLabelOptions().setExact(true);
+
     private final String producer = unique("Maison");
 
     /// The shop ends a small import before the page can show its progress. While this has fields,
@@ -78,15 +80,15 @@ class WineImportPagesIT extends ConsoleTest {
                 """
                         .formatted(sku, producer));
         page.getByLabel("Multiply the file's prices by").fill("1.3");
-        page.getByText("Show the preview").click();
+        confirmColumnsAndPrices();
 
-        assertThat(page.getByText("Would add 2 and change 1.")).isVisible();
+        assertThat(page.getByText("Would add 3 and change 1.")).isVisible();
         assertThat(page.getByText("Price: 45,000 won → 65,000 won")).isVisible();
-        assertThat(page.getByText("“96.00” is not allowed. Write a percentage")).isVisible();
+        assertThat(page.getByText("“96.00” cannot be used")).isVisible();
         assertThat(imported()).hasSize(1);
         progress.putAll(
                 Map.of("status", "RUNNING", "created", 199, "changed", 1, "waiting", 1_000));
-        button("Import 3 wines").click();
+        button("Import 4 wines").click();
         assertThat(page.getByLabel("Progress of the import")).hasAttribute("value", "200");
         eventually().until(() -> merchant.read(JOBS).get(0).has("endedAt"));
         assertThat(merchant.read(known.path()).get("price").asInt()).isEqualTo(65_000);
@@ -97,7 +99,7 @@ class WineImportPagesIT extends ConsoleTest {
                                                 + " "
                                                 + it.get("status").asString()))
                 .containsExactlyInAnyOrder(
-                        "Clos du Merle PUBLISHED", "Clos du Merle DRAFT", "포도주 DRAFT");
+                        "Clos du Merle PUBLISHED", "Clos du Merle DRAFT", "Eau de Merle DRAFT", "포도주 DRAFT");
 
         page.route(
                 "**/cancellation",
@@ -123,10 +125,10 @@ class WineImportPagesIT extends ConsoleTest {
                 Producer;Name;Type;Country;Size;Price;%2$s
                 %1$s;Les Merles;Eigenbau;France;75cl;59.000;
                 %1$s;Les Grives;Hausmarke;France;150cl;650.000;
-                %1$s;Pauillac;;France;75cl;60.000;
+                %1$s;Pauillac;Red;France;75cl;60.000;
                 """
                         .formatted(producer, unique("Shelf")));
-        button("Show the preview").click();
+        confirmColumnsAndPrices();
         assertThat(page.getByText("2 questions are open.")).isVisible();
         assertThat(page.getByText("750 ml to 1.5 L").first()).isVisible();
         assertThat(page.getByLabel("Which mark").locator(":checked"))
@@ -141,7 +143,6 @@ class WineImportPagesIT extends ConsoleTest {
         held.getFirst().resume();
 
         assertThat(page.getByText("No question is open.")).isVisible();
-        assertThat(page.getByText("“Red” is assumed")).isVisible();
         page.getByLabel("New wines arrive").selectOption("Published and on sale");
         startImport("Import 3 wines");
         assertThat(
@@ -165,7 +166,7 @@ class WineImportPagesIT extends ConsoleTest {
                 %1$s,Les Grives,Red,France,59000,6
                 """
                         .formatted(producer));
-        button("Show the preview").click();
+        confirmColumnsAndPrices();
         startImport("Import 2 wines");
         var latest = page.locator(".import-job").first();
 
@@ -193,7 +194,7 @@ class WineImportPagesIT extends ConsoleTest {
     void an_undone_import_names_the_field_that_was_edited_since() {
         var wine = merchant.addWine(1);
         chooseFile("id,price,description\n%s,3900,Plums\n".formatted(wine.id()));
-        button("Show the preview").click();
+        button("Confirm the columns").click();
         startImport("Import 1 wine");
         merchant.login().patch(wine.path(), Map.of("description", "Cherries")).expect(200);
         var latest = page.locator(".import-job").first();
@@ -223,7 +224,8 @@ class WineImportPagesIT extends ConsoleTest {
         chooseFile(
                 "id,Images\n%1$s,\"%2$s/label.png, %2$s/back-label.png\"\n"
                         .formatted(wine.id(), "http://127.0.0.1:" + host.getAddress().getPort()));
-        button("Show the preview").click();
+        page.getByLabel("Which column has your selling price?").selectOption("none");
+        button("Confirm the columns").click();
         startImport("Import the photos");
         var latest = page.locator(".import-job").first();
 
@@ -233,6 +235,60 @@ class WineImportPagesIT extends ConsoleTest {
         assertThat(merchant.read(wine.path()).get("photos")).hasSize(1);
         assertThat(Accessibility.faults(page, address, List.of(PAGE), "en", ColorScheme.LIGHT))
                 .isEmpty();
+    }
+
+    @Test
+    void the_merchant_says_what_each_column_holds_and_completes_the_drafts_together() {
+        var file =
+                """
+                Lot;Wine;House;Old offer price;Per carton;%2$s
+                A-%3$s;Les Merles;%1$s;90000;120000;Top shelf
+                B-%3$s;Les Grives;%1$s;95000;150000;
+                """
+                        .formatted(producer, unique("Shelf"), unique("Lot"));
+        chooseFile(file);
+        assertThat(page.locator(".import-columns li").nth(3)).containsText("90000 · 95000");
+        page.getByLabel("A: Lot", EXACT_LABEL).selectOption("SKU");
+        page.getByLabel("C: House", EXACT_LABEL).selectOption("Producer");
+        page.getByLabel("Which column has your selling price?").selectOption("5");
+        button("Confirm the columns").click();
+        var leaveOut = page.getByLabel("Leave out these 2 columns: Old offer price, Shelf");
+        assertThat(leaveOut).isFocused();
+        leaveOut.check();
+        button("Confirm the columns").click();
+
+        page.getByLabel("What is each price for?").selectOption("ALWAYS_CASE");
+        page.getByLabel("How many bottles").selectOption("6");
+        assertThat(button("Import 2 wines")).isHidden();
+        page.getByLabel("Do the prices include VAT?").selectOption("INCLUDED");
+        assertThat(page.getByText("2 rows lack something")).isVisible();
+        startImport("Import 2 wines");
+        assertThat(imported()).isEmpty();
+
+        page.getByLabel("Search the drafts").fill(producer);
+        button("Select all 2").click();
+        button("Complete 2 drafts").click();
+        dialog().getByLabel("Type").selectOption("White");
+        dialog().getByLabel("Country").fill("France");
+        dialog().getByLabel("Publish the wines").check();
+        dialog().locator(".primary").click();
+
+        assertThat(page.getByText("2 drafts have become wines.")).isVisible();
+        assertThat(imported().stream().map(it -> Stream.of("type", "packSize", "price", "forSale").map(field -> it.get(field).asString()).toList()))
+                .containsExactlyInAnyOrder(
+                        List.of("WHITE", "6", "120000", "true"),
+                        List.of("WHITE", "6", "150000", "true"));
+        page.getByLabel("Import a list of wines").setInputFiles(csv(file));
+        button("Confirm the columns").click();
+        assertThat(page.getByText("The shop already has all the wines in this file.")).isVisible();
+    }
+
+    /// Accepts the proposed columns, and says that the prices are those of what each row names.
+    private void confirmColumnsAndPrices() {
+        button("Confirm the columns").click();
+        page.getByLabel("What is each price for?").selectOption("CASE");
+        page.getByLabel("Do the prices include VAT?").selectOption("INCLUDED");
+        page.getByText("Would add").waitFor();
     }
 
     private void chooseFile(String text) {

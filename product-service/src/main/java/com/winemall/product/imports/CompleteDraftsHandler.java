@@ -1,0 +1,103 @@
+package com.winemall.product.imports;
+
+import com.winemall.contracts.ProductId;
+import com.winemall.product.catalogue.PhotoDownloads;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Transactional;
+
+/// Gives values to [IncompleteWine]s, and makes wines of those that then lack nothing.
+@Component
+class CompleteDraftsHandler {
+
+    private final IncompleteWines drafts;
+    private final ImportJobs jobs;
+    private final ImportRules rules;
+    private final ImportWriter writer;
+    private final ProductSheet sheet;
+    private final PhotoDownloads photos;
+
+    CompleteDraftsHandler(
+            IncompleteWines drafts,
+            ImportJobs jobs,
+            ImportRules rules,
+            ImportWriter writer,
+            ProductSheet sheet,
+            PhotoDownloads photos) {
+        this.drafts = drafts;
+        this.jobs = jobs;
+        this.rules = rules;
+        this.writer = writer;
+        this.sheet = sheet;
+        this.photos = photos;
+    }
+
+    /// Unknown ids are left out, so a repeated call adds no wine twice.
+    ///
+    /// @return empty if an import is running
+    @Transactional
+    public Optional<CompletedDrafts> handle(
+            List<ProductId> ids, Map<String, String> values, boolean publish) {
+        if (!jobs.takeTurn()) {
+            return Optional.empty();
+        }
+        var known = sheet.known();
+        List<IncompleteWine> incomplete = new ArrayList<>();
+        Map<Optional<UUID>, List<IncompleteWine>> complete = new LinkedHashMap<>();
+        var found = drafts.lock(ids);
+        int duplicates = 0;
+        for (var draft : found) {
+            var filled = draft.with(values);
+            var remarks = new ArrayList<>(filled.remarks());
+            var step = filled.step();
+            if (rules.apply(step, null, remarks) == null) {
+                step = IncompleteWine.withoutFaultyCells(step, remarks);
+            }
+            var checked = new IncompleteWine(draft.importId(), step, remarks, draft.photos());
+            if (ImportRemark.hasFault(remarks)) {
+                incomplete.add(checked);
+            } else if (known.find(step.cells()).isEmpty()) {
+                known.add(step.cells());
+                complete.computeIfAbsent(Optional.ofNullable(draft.importId()), _ -> new ArrayList<>()).add(checked);
+            } else {
+                duplicates++;
+            }
+        }
+        drafts.save(incomplete);
+        int created = 0;
+        for (var group : complete.entrySet()) {
+            created += store(group.getKey().orElse(null), group.getValue(), publish);
+        }
+        return Optional.of(new CompletedDrafts(created, found.size() - created - duplicates, duplicates));
+    }
+
+    private int store(@Nullable UUID importId, List<IncompleteWine> wines, boolean publish) {
+        var steps = wines.stream().map(IncompleteWine::step).toList();
+        var heldBack = publish ? Set.<ProductId>of() : ImportStep.publishedAmong(steps);
+        var stored = writer.store(ImportStep.holdingBack(steps, heldBack), steps.size());
+        drafts.delete(stored.created());
+        photos.add(
+                importId,
+                wines.stream()
+                        .filter(it -> stored.created().contains(it.step().id()))
+                        .collect(Collectors.toMap(it -> it.step().id(), IncompleteWine::photos)));
+        if (importId != null) {
+            jobs.addCompleted(importId, stored, heldBack);
+        }
+        return stored.created().size();
+    }
+
+    /// @param created the drafts that are wines now
+    /// @param incomplete those that still lack something
+    /// @param duplicates those that stay as they were, because the shop has the wine that they would
+    ///   become
+    record CompletedDrafts(int created, int incomplete, int duplicates) {}
+}

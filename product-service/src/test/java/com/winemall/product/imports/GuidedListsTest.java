@@ -1,0 +1,223 @@
+package com.winemall.product.imports;
+
+import static com.winemall.product.imports.PlannedLists.rows;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Lists as the console imports them, after the merchant's honest answers. The wines are invented.
+class GuidedListsTest {
+
+    private static final String TITLES = "Name;Producer;Type;Country;";
+
+    private final PlannedLists shop = new PlannedLists("EUR");
+
+    @Test
+    void no_price_is_taken_before_the_merchant_has_said_what_it_is_for() {
+        var file = TITLES + "Bottle price (incl. VAT)\nAmsel;Vogel;Red;Germany;12.50";
+
+        assertThat(rows(shop.guided(file, null, Map.of()), "price"))
+                .containsExactly("INCOMPLETE packSize:OPEN_QUESTION price:OPEN_QUESTION");
+        assertThat(rows(plan(file, null), "price")).containsExactly("1250");
+    }
+
+    @Test
+    void a_title_that_only_contains_the_word_price_is_not_proposed() {
+        var file = TITLES + "List EUR;Old offer price\nAmsel;Vogel;Red;Germany;31;26";
+
+        assertThat(rows(plan(file, null), "price")).containsExactly("INCOMPLETE price:MISSING");
+        assertThat(rows(plan(file, "name:1,producer:2,type:3,country:4,price:5"), "price"))
+                .containsExactly("3100");
+    }
+
+    @Test
+    void prices_without_vat_get_the_shops_rate() {
+        var file = TITLES + "Price\nAmsel;Vogel;Red;Germany;10,45";
+
+        assertThat(rows(plan(file, null, "VAT", "EXCLUDED"), "price")).containsExactly("1254");
+    }
+
+    @Test
+    void a_price_for_a_case_needs_the_number_of_its_bottles() {
+        var file = TITLES + "Price\nAmsel;Vogel;Red;Germany;90\nFink 12x75cl;Vogel;Red;Germany;150";
+
+        assertThat(rows(plan(file, null, "PRICE_PER", "ALWAYS_CASE"), "packSize price"))
+                .containsExactly("INCOMPLETE packSize:OPEN_QUESTION", "12|15000");
+        assertThat(rows(plan(file, null, "PRICE_PER", "ALWAYS_CASE", "CASE_SIZE", "6"), "packSize price"))
+                .containsExactly("6|9000", "12|15000");
+    }
+
+    @Test
+    void the_variations_of_a_till_give_size_and_case() {
+        var file =
+                """
+                Item Name;Variation Name;Vendor;Categories;Country;Archived;Price
+                Amsel 2020;Regular;Vogel;Red Wine;Germany;N;14
+                Amsel 2020;Magnum;Vogel;Red Wine;Germany;N;33
+                Amsel 2020;Case of 6;Vogel;Red Wine;Germany;Y;78
+                """;
+
+        assertThat(rows(plan(file, null), "bottleMl packSize price status"))
+                .containsExactly("||1400|", "1500||3300|", "|6|7800|ARCHIVED");
+        assertThat(rows(plan(file.replace("Regular", "Half bottle"), null, "PRICE_PER", "BOTTLE"), "packSize").getLast())
+                .isEqualTo("1 packSize:CONTRADICTED");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"region", "category"})
+    void a_style_counts_before_a_colour_in_whichever_column_it_stands(String field) {
+        var file =
+                TITLES
+                        + """
+                        Shelf;Price
+                        Perle;Oiseau;White;France;Champagne;40
+                        Melro;Ave;Red;Portugal;Port;30
+                        Miel;Oiseau;White;France;Sauternes & Barsac;35
+                        Caillou;Oiseau;White;France;Burgundy;25
+                        """;
+
+        assertThat(rows(plan(file, "name:1,producer:2,type:3,country:4,price:6," + field + ":5"), "type"))
+                .containsExactly("SPARKLING", "FORTIFIED", "DESSERT", "WHITE");
+    }
+
+    @Test
+    void a_row_that_lacks_something_is_a_draft_and_an_optional_cell_is_only_ignored() {
+        var file =
+                TITLES
+                        + """
+                        Size;Stock;Status;Price
+                        Amsel;Vogel;;;75cl;3;;12
+                        Fink;Vogel;Red;Germany;75cl;plenty;;12
+                        Fink;Vogel;Red;Germany;Jeroboam;1;;90
+                        Star;Vogel;Red;Germany;75cl;1;;on request
+                        Zeisig;Vogel;Red;Germany;75cl;1;soon;12
+                        Pils;Vogel;Beer;Germany;50cl;1;;2
+                        """;
+
+        assertThat(rows(plan(file, null), "initialStock status"))
+                .containsExactly(
+                        "INCOMPLETE type:MISSING country:MISSING",
+                        "0| initialStock:IGNORED",
+                        "INCOMPLETE bottleMl:OPEN_QUESTION",
+                        "INCOMPLETE price:INVALID",
+                        "1|DRAFT status:IGNORED",
+                        "LEFT_OUT type:SKIPPED");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '=',
+            textBlock =
+                    """
+                    Belle-Grive;Château Belle Grive      = Château Belle Grive|Belle Grive|
+                    Oiseau Poulsard;Oiseau, Jura         = Oiseau|Oiseau Poulsard|Jura
+                    Chateau Oiseau, Cuvée;Château Oiseau = Château Oiseau|Château Oiseau Cuvée|
+                    Rosé;Rose Hill, Son & Daughter       = Rose Hill, Son & Daughter|Rosé|
+                    """)
+    void the_name_spells_the_producer_as_the_producer_does(String cells, String wine) {
+        var file = TITLES + "Price\n" + cells + ";Red;France;20";
+
+        assertThat(rows(shop.store(plan(file, null)), "producer name region")).containsExactly(wine);
+        assertThat(rows(plan(file, null), "")).containsExactly("UNCHANGED");
+    }
+
+    @Test
+    void a_wine_that_an_earlier_version_has_imported_is_found_under_its_spelling() {
+        var file = TITLES + "Price\nOiseau Poulsard;Oiseau, Jura;Red;France;20";
+        shop.store(shop.plan(file));
+
+        assertThat(rows(plan(file, null), "")).containsExactly("UNCHANGED");
+    }
+
+    @Test
+    void headings_give_their_type_country_and_region_to_the_rows_below() {
+        var file =
+                """
+                Wine;Producer;Vintage;Price
+                SPAIN - WHITE;;;
+                Mirlo;Ave;2023;9,50
+                Champagne;;;
+                Perle;Oiseau;NV;39,00
+                RED WINES;;Vintage;Price
+                Italy;;;
+                Merlo;Uccello;2020;19,00
+                Wine;Producer;Vintage;Price
+                Frankreich;;;
+                Burgundy;;;
+                Caillou;Oiseau;2021;29,00
+                Dessert & Fortified;;;
+                Miel;Oiseau;2015;49,00
+                Spirits;;;
+                Feu;Oiseau;;59,00
+                """;
+
+        assertThat(rows(plan(file, null), "name type country region"))
+                .containsExactly(
+                        "Mirlo|WHITE|SPAIN|",
+                        "Perle|SPARKLING|France|Champagne",
+                        "Merlo|RED|Italy|",
+                        "Caillou|RED|France|Burgundy",
+                        "INCOMPLETE type:MISSING country:MISSING",
+                        "LEFT_OUT heading:SKIPPED");
+    }
+
+    @Test
+    void a_heading_that_is_not_understood_is_asked_about_and_hides_the_type_above_it() {
+        var file = "Wine;Price\nFrance - Red;\nMaison Oiseau;\nCaillou;29\nMaison Plume;\nGalet;19";
+
+        assertThat(rows(plan(file, null), "type").subList(0, 2))
+                .containsExactly("LEFT_OUT heading:OPEN_QUESTION", "INCOMPLETE producer:NO_PRODUCER type:MISSING");
+        assertThat(rows(plan(file, null, "HEADINGS", "PRODUCER"), "producer name type"))
+                .containsExactly("Maison Oiseau|Caillou|RED", "Maison Plume|Galet|RED");
+    }
+
+    @Test
+    void a_name_may_stand_in_two_columns() {
+        var file = TITLES + "Cuvée;Price\nAmsel;Vogel;Red;Germany;Alte Reben 2020;19";
+
+        assertThat(rows(plan(file, "name:1,producer:2,type:3,country:4,restOfName:5,price:6"), "name vintage"))
+                .containsExactly("Amsel Alte Reben|2020");
+    }
+
+    @Test
+    void the_same_wine_at_another_price_is_a_draft_that_lacks_its_size() {
+        var row = "\nAmsel;Vogel;Red;Germany;";
+
+        assertThat(rows(plan(TITLES + "Price" + row + 19 + row + 41 + row + 90 + row + 19, null), "price"))
+                .containsExactly(
+                        "1900 bottleMl:INFERRED",
+                        "INCOMPLETE bottleMl:DUPLICATE",
+                        "INCOMPLETE bottleMl:DUPLICATE",
+                        "LEFT_OUT name:DUPLICATE");
+    }
+
+    @Test
+    void each_size_with_a_price_is_a_wine() {
+        var file =
+                TITLES
+                        + """
+                        SKU;Stock;Magnum;75cl;37.5cl
+                        Amsel;Vogel;Red;Germany;V1;9;41;19;-
+                        Fink;Vogel;Red;Germany;V2;4;;;8
+                        """;
+
+        assertThat(rows(plan(file, null), "sku bottleMl price initialStock"))
+                .containsExactly("V1|750|1900|9", "V1-1500ml|1500|4100|0 sku:NEW_NUMBER", "V2|375|800|4");
+    }
+
+    /// @param answers pairs of a question and its answer. Otherwise the prices are for what each row
+    ///   names, and include VAT
+    private List<PlannedRow> plan(String file, String columns, String... answers) {
+        var given = new HashMap<>(Map.of("PRICE_PER", "CASE", "VAT", "INCLUDED"));
+        for (int at = 0; at < answers.length; at += 2) {
+            given.put(answers[at], answers[at + 1]);
+        }
+        return shop.guided(file, columns, given);
+    }
+}
