@@ -1021,6 +1021,11 @@ components:
           chosenAt:
             type: string
             format: date-time
+          lines:
+            type: array
+            items:
+              $ref: "#/components/schemas/PricedLine"
+            description: what is set aside; absent in messages of version 1.0.0
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -1045,6 +1050,17 @@ components:
             storeHours:
               en: "10:00 to 20:00"
             chosenAt: "2026-01-02T03:04:05.006007Z"
+            lines:
+              - productId: "0199a0b0-0000-7000-8000-000000000003"
+                title:
+                  en: 샤또 마고 2015
+                unitPrice: 450000
+                quantity: 2
+              - productId: "0199a0b0-0000-7000-8000-000000000004"
+                title:
+                  en: Chablis "Les Clos"
+                unitPrice: 89000
+                quantity: 1
         - name: transfer
           payload:
             orderId: "0199a0b0-0000-7000-8000-000000000001"

@@ -1260,7 +1260,8 @@ class NotificationServiceIT {
                         null,
                         null,
                         null,
-                        now);
+                        now,
+                        null);
         var pickup =
                 new PaymentMethodChosen(
                         order,
@@ -1273,7 +1274,8 @@ class NotificationServiceIT {
                         store,
                         store,
                         store,
-                        now);
+                        now,
+                        null);
         OUTCOMES.send(completed(order));
         await().until(() -> !unsentAboutOrder().isEmpty());
 

@@ -1043,7 +1043,8 @@ final class Samples {
                         LocalizedText.of("Seoul"),
                         LocalizedText.of("110 Sejong-daero"),
                         LocalizedText.of("10:00 to 20:00"),
-                        AT));
+                        AT,
+                        PRICED_LINES));
         add(
                 Topics.ORDER_EVENTS,
                 new OrderEvent.PaymentRequestRevised(
@@ -1084,7 +1085,8 @@ final class Samples {
                         null,
                         null,
                         null,
-                        AT));
+                        AT,
+                        null));
         add(
                 Topics.ORDER_EVENTS,
                 new OrderEvent.MoneyRecorded(

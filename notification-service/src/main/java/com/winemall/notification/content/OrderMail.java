@@ -130,6 +130,7 @@ public sealed interface OrderMail extends MailContent.AboutOrder {
     /// settings.
     ///
     /// @param code absent for a transfer, as are the particulars of the store
+    /// @param lines absent in mails that version 1.0.0 has stored
     record PaymentInstructions(
             OrderId orderId,
             boolean byTransfer,
@@ -138,7 +139,8 @@ public sealed interface OrderMail extends MailContent.AboutOrder {
             @Nullable String code,
             @Nullable LocalizedText storeName,
             @Nullable LocalizedText storeAddress,
-            @Nullable LocalizedText storeHours)
+            @Nullable LocalizedText storeHours,
+            @Nullable List<Line> lines)
             implements OrderMail {}
 
     /// Replaces all earlier requests to pay an order.

@@ -174,7 +174,8 @@ final class OrderMails {
                 choice.code(),
                 choice.storeName(),
                 choice.storeAddress(),
-                choice.storeHours());
+                choice.storeHours(),
+                lines(Objects.requireNonNullElse(choice.lines(), List.of())));
     }
 
     private static MailContent revised(OrderEvent.PaymentRequestRevised request) {

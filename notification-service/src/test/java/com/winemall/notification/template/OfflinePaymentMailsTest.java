@@ -9,6 +9,7 @@ import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.order.TransferAccount;
 import com.winemall.notification.content.Amount;
+import com.winemall.notification.content.Line;
 import com.winemall.notification.content.MailContent;
 import com.winemall.notification.content.OfferMail;
 import com.winemall.notification.content.OrderMail;
@@ -44,7 +45,7 @@ class OfflinePaymentMailsTest {
     @Test
     void the_mails_about_a_transfer_name_the_account_and_the_deadline_in_each_language() {
         var instructions =
-                new OrderMail.PaymentInstructions(ORDER, true, TOTAL, DUE, null, null, null, null);
+                new OrderMail.PaymentInstructions(ORDER, true, TOTAL, DUE, null, null, null, null, null);
         var reminder = new OrderMail.OfflinePaymentReminder(ORDER, true, DUE, null);
 
         for (var language : Languages.all()) {
@@ -56,7 +57,7 @@ class OfflinePaymentMailsTest {
     }
 
     @Test
-    void the_instructions_for_the_counter_have_the_code_and_the_store_but_no_account() {
+    void the_instructions_for_the_counter_have_the_wines_the_code_and_the_store_but_no_account() {
         var instructions =
                 new OrderMail.PaymentInstructions(
                         ORDER,
@@ -66,11 +67,12 @@ class OfflinePaymentMailsTest {
                         "012345",
                         LocalizedText.of("Haeundae"),
                         LocalizedText.of("Busan"),
-                        LocalizedText.of("12-20"));
+                        LocalizedText.of("12-20"),
+                        List.of(new Line(LocalizedText.of("Chablis"), new Amount(45_000), 2, null)));
 
         for (var language : Languages.all()) {
             assertThat(WRITER.preview(instructions, language).text())
-                    .contains("012345", "Haeundae", "Busan", "12-20")
+                    .contains("012345", "Haeundae", "Busan", "12-20", "2 × Chablis")
                     .doesNotContain("987-654");
         }
     }

@@ -93,6 +93,7 @@ public sealed interface OrderEvent extends Message {
     ///
     /// @param amount what is left to pay, in minor units
     /// @param code shown by the customer at the counter; it and the store are absent for a transfer
+    /// @param lines what is set aside; absent in messages of version 1.0.0
     @WireName("WayToPayChosen")
     record PaymentMethodChosen(
             OrderId orderId,
@@ -105,8 +106,13 @@ public sealed interface OrderEvent extends Message {
             @Nullable LocalizedText storeName,
             @Nullable LocalizedText storeAddress,
             @Nullable LocalizedText storeHours,
-            Instant chosenAt)
-            implements OrderEvent {}
+            Instant chosenAt,
+            @Nullable List<PricedLine> lines)
+            implements OrderEvent {
+        public PaymentMethodChosen {
+            lines = lines == null ? null : List.copyOf(lines);
+        }
+    }
 
     /// The amount, the deadline or the bank account differs from what the customer was last asked
     /// to pay. The saga does not read this event.

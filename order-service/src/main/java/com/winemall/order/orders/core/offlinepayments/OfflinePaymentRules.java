@@ -8,6 +8,7 @@ import com.winemall.order.orders.core.Internal;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderBatch;
 import com.winemall.order.orders.core.OrderStatus;
+import com.winemall.order.orders.core.billing.LineItem;
 import com.winemall.order.orders.core.deadlines.DeadlineRules;
 import com.winemall.order.orders.core.deadlines.ExtensionRules;
 import com.winemall.order.orders.core.fulfilment.BoxRules;
@@ -152,7 +153,8 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
                         store == null ? null : store.name(),
                         store == null ? null : store.address(),
                         store == null ? null : store.hours(),
-                        batch.now));
+                        batch.now,
+                        order.linesLeft().stream().map(LineItem::priced).toList()));
     }
 
     /// Records money in any status of the order, because it has moved. An entry whose id is known

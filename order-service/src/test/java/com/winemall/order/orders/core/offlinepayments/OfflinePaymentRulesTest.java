@@ -118,7 +118,8 @@ class OfflinePaymentRulesTest {
                                 seoul,
                                 seoul,
                                 seoul,
-                                day(0)));
+                                day(0),
+                                stored.order.lines().stream().map(LineItem::priced).toList()));
         assertThat(stored.order.checkout().confirmedAge()).isEqualTo(19);
         assertThat(stored.order.checkout().termsVersion()).isEqualTo("7");
     }
