@@ -13,19 +13,6 @@ type Props = {
 /** These steps lie within one payment, and tell a customer nothing that the next entry does not. */
 const HIDDEN: TimelineEntry["code"][] = ["OFFLINE_PAYMENT_ACCEPTED", "STOCK_COMMITTED"];
 
-/** A customer could copy a wrong tracking number, so it disappears once staff have corrected it. */
-export function withoutCorrectedShipments(entries: TimelineEntry[]) {
-  const codes = entries.map(({ code }) => code);
-  const corrected = Math.max(
-    codes.lastIndexOf("SHIPMENT_CORRECTED"),
-    codes.lastIndexOf("SHIPMENT_WITHDRAWN"),
-  );
-  return entries.filter(
-    ({ code }, index) =>
-      index >= corrected || (code !== "SHIPPED" && code !== "SHIPMENT_CORRECTED"),
-  );
-}
-
 /** The events of an order in the words of the API, and the next step at the end. */
 export function Timeline({ order, entries, unfold }: Props) {
   const text = orderTexts.timeline;
@@ -46,8 +33,8 @@ export function Timeline({ order, entries, unfold }: Props) {
           </li>
         )}
 
-        {withoutCorrectedShipments(entries)
-          .filter(({ code }) => !HIDDEN.includes(code))
+        {entries
+          .filter(({ code, superseded }) => !superseded && !HIDDEN.includes(code))
           .map(({ at, outcome, detail }) => (
             <li class={outcome === "REFUSED" ? "refused" : ""}>
               <time dateTime={at}>{seconds(at)}</time>

@@ -449,6 +449,10 @@ final class Timeline {
 
     private void tell(TimelineEntry entry) {
         if (entries.isEmpty() || !entry.repeats(entries.getLast())) {
+            if (entry.code() == TimelineCode.SHIPMENT_CORRECTED
+                    || entry.code() == TimelineCode.SHIPMENT_WITHDRAWN) {
+                entries.replaceAll(it -> it.namesParcels() ? it.asSuperseded() : it);
+            }
             entries.add(entry);
         }
     }

@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 /// @param detail what happened and why, in the customer's language
 /// @param amount that of `data`, in minor units. Unlike the order's, it never changes.
 /// @param bottles those of `data`, which were reserved
+/// @param superseded true for a shipment that staff have since corrected or withdrawn, whose
+///   tracking numbers are wrong; else absent
 record TimelineEntry(
         Instant at,
         TimelineCode code,
@@ -21,7 +23,8 @@ record TimelineEntry(
         @Nullable CancelReason reason,
         String detail,
         @Nullable Long amount,
-        @Nullable Integer bottles) {
+        @Nullable Integer bottles,
+        @Nullable Boolean superseded) {
 
     static TimelineEntry of(
             Instant at,
@@ -38,7 +41,8 @@ record TimelineEntry(
                 reason,
                 detail,
                 (Long) data.get("amount"),
-                (Integer) data.get("bottles"));
+                (Integer) data.get("bottles"),
+                null);
     }
 
     TimelineEntry because(CancelReason reason) {
@@ -47,6 +51,15 @@ record TimelineEntry(
 
     TimelineEntry followedBy(String sentence) {
         return of(at, code, data, reason, detail + " " + sentence);
+    }
+
+    TimelineEntry asSuperseded() {
+        return new TimelineEntry(
+                at, code, data, step, outcome, reason, detail, amount, bottles, true);
+    }
+
+    boolean namesParcels() {
+        return code == TimelineCode.SHIPPED || code == TimelineCode.SHIPMENT_CORRECTED;
     }
 
     boolean repeats(TimelineEntry other) {

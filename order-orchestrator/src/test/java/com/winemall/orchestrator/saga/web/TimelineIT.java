@@ -149,7 +149,8 @@ class TimelineIT {
                         null,
                         null,
                         null,
-                        now));
+                        now,
+                        null));
         mall.publish(new MoneyRecorded(id, 4, customer, received, 30_000, 25_000, 0, "Lee", now));
         mall.publish(new MoneyRecorded(id, 5, customer, received, 30_000, 0, 5_000, "Lee", now));
 
@@ -232,6 +233,14 @@ class TimelineIT {
                                 "SHIPMENT",
                                 "ENDED",
                                 "Correction: your order has not been shipped yet. We will email you when it is."));
+
+        mall.publish(shipped(order, 8));
+
+        assertThat(timeline(order, 10)).last().asString().contains("VP-7");
+        get(order.orderId(), TestTokens.customer(order.customerId()))
+                .expectBody()
+                .jsonPath("$[?(@.superseded == true)].code")
+                .isEqualTo(List.of("SHIPPED", "SHIPMENT_CORRECTED"));
     }
 
     @Test
