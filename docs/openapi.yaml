@@ -21253,6 +21253,8 @@ components:
           - ko
           - en
           - fr
+        localeIsDefault:
+          type: boolean
         name:
           type: string
         passwordless:
@@ -23452,6 +23454,8 @@ components:
           - SOLD_AT_COUNTER
         step:
           type: string
+        superseded:
+          type: boolean
       required:
       - at
       - code

@@ -39,9 +39,7 @@ export const adultCheck = () =>
 export async function enter(then: string | null) {
   const member = await get("/api/users/me");
   remember(member);
-  // Staff keep the browser's language. The first administrator and invited colleagues got their
-  // accounts without choosing a language.
-  if (member.role === "CUSTOMER" && !isLanguageChosen()) speak(member.locale);
+  if (!member.localeIsDefault && !isLanguageChosen()) speak(member.locale);
   load(inShop(then));
 }
 

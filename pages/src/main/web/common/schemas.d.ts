@@ -3060,6 +3060,7 @@ export interface components {
             groups?: string[];
             id: string;
             locale: "ko" | "en" | "fr";
+            localeIsDefault?: boolean;
             name: string;
             passwordless?: boolean;
             role: "CUSTOMER" | "CELLAR" | "SUPPORT" | "ACCOUNTING" | "ADMIN";
@@ -3688,6 +3689,7 @@ export interface components {
             outcome: "DONE" | "WAITING" | "REFUSED" | "ENDED";
             reason?: "STOCK_OUT" | "COUPON_REJECTED" | "PRODUCT_NOT_FOUND" | "PAYMENT_TIMEOUT" | "CUSTOMER_REQUEST" | "OPERATOR" | "INELIGIBLE" | "OVERDUE" | "STOCK_LOST" | "WAIT_EXPIRED" | "SOLD_AT_COUNTER";
             step: string;
+            superseded?: boolean;
         };
         TimesToPay: {
             paymentWindow: string;

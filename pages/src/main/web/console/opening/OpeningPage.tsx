@@ -117,8 +117,8 @@ export function OpeningPage() {
 }
 
 /**
- * The first administrator never chose the language of their account. While the shop is set up, the
- * account takes the language of the console, so that its mails use it, too.
+ * The first administrator has not chosen the language of their account. While the shop is set up,
+ * such an account takes the language of the console, so that its mails use it, too.
  */
 function AccountLanguage() {
   const { problem, run } = useAction();
@@ -127,7 +127,7 @@ function AccountLanguage() {
     remember(member);
     staff.set(member);
   };
-  useEffect(() => void (staff.get()?.locale !== language && run(adopt)), []);
+  useEffect(() => void (staff.get()?.localeIsDefault && run(adopt)), []);
   return <Failure of={problem} />;
 }
 

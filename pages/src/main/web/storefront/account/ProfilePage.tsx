@@ -5,7 +5,7 @@ import { shop } from "../../common/shop";
 import { messages } from "../../messages";
 import { accountTexts, loginTexts, orderTexts, providerTexts } from "../../messages/later";
 import type { Order, Api } from "../../common/api";
-import { speak } from "../../common/language";
+import { language, speak } from "../../common/language";
 import { call } from "../../common/session";
 import { useLoaded } from "../../common/useLoaded";
 import { Change } from "../../common/Change";
@@ -68,7 +68,7 @@ export function ProfilePage() {
           <div class="field">
             <label for="locale">{text.language}</label>
             <select class="input" id="locale" name="locale">
-              <LanguageOptions chosen={member.locale} />
+              <LanguageOptions chosen={member.localeIsDefault ? language : member.locale} />
             </select>
           </div>
         </Change>

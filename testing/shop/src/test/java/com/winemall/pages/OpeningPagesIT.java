@@ -70,7 +70,7 @@ class OpeningPagesIT extends ConsoleTest {
     void the_account_of_the_first_administrator_takes_the_language_of_the_browser() {
         hideTheShop();
 
-        signInWithKoreanAccount();
+        signInWithKoreanAccount(true);
 
         assertThat(heading("Opening checklist")).isVisible();
         page.waitForCondition(() -> sentChanges().contains("/api/users/me {\"locale\":\"en\"}"));
@@ -80,13 +80,23 @@ class OpeningPagesIT extends ConsoleTest {
     @Test
     void
             the_administrator_of_a_shop_that_was_open_from_the_start_keeps_the_language_of_the_browser() {
-        signInWithKoreanAccount();
+        signInWithKoreanAccount(true);
 
         assertThat(heading("Sales today")).isVisible();
     }
 
-    private void signInWithKoreanAccount() {
+    @Test
+    void a_language_that_an_administrator_has_chosen_is_adopted() {
+        signInWithKoreanAccount(false);
+
+        assertThat(page.locator("html")).hasAttribute("lang", "ko");
+    }
+
+    /// The tests share the administrator, and a choice cannot be taken back. So the answer says
+    /// whether there was one.
+    private void signInWithKoreanAccount(boolean isDefault) {
         assertThat(languageOfAccount()).isEqualTo("ko");
+        alter("/api/users/me", it -> ((ObjectNode) it).put("localeIsDefault", isDefault));
         open("/console");
         page.getByLabel("Email address").fill(merchant.login().email());
         page.getByLabel("Password").fill(merchant.login().password());

@@ -155,14 +155,16 @@ class MemberController {
                         throw new EmailTaken(holder.orElseThrow());
                     }
                     solved.ifPresent(proofs::spend);
-                    return register(
+                    var wanted =
                             new NewMember(
                                     email,
                                     body.name(),
                                     hash,
                                     body.language(),
                                     Role.CUSTOMER,
-                                    false),
+                                    false);
+                    return register(
+                            body.locale() == null ? wanted.withLocaleAsDefault() : wanted,
                             Boolean.TRUE.equals(body.advertising()));
                 });
     }

@@ -71,6 +71,7 @@ class UpdateProfileHandler {
                 member.changeProfile(
                         Objects.requireNonNullElse(update.name(), member.name()),
                         Objects.requireNonNullElse(update.locale(), member.locale()));
+        changed |= update.locale() != null && member.markLocaleChosen();
         members.saveAndFlush(member);
         if (changed) {
             events.publishChange(member);

@@ -100,7 +100,8 @@ class FirstAdministrator implements ApplicationRunner {
                                     hash,
                                     Languages.DEFAULT,
                                     Role.ADMIN,
-                                    true));
+                                    true)
+                                    .withLocaleAsDefault());
             log.atInfo()
                     .addKeyValue("customerId", administrator.id())
                     .log("first administrator registered");

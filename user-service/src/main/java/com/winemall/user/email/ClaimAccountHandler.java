@@ -111,16 +111,20 @@ public class ClaimAccountHandler {
         // Another request may have used the token before this one got the lock.
         tokens.find(token, Purpose.CLAIM_ACCOUNT);
         member.changePassword(passwordHash);
-        claim(member, name, language == null ? member.locale() : language);
+        claim(member, name, language);
         if (advertising != null) {
             consents.decide(member, advertising, Source.SIGN_UP);
         }
     }
 
     /// @param member locked; the caller has seen proof that the person reads its mailbox
-    public void claim(Member member, String name, Language language) {
+    /// @param language null to keep that of the import
+    public void claim(Member member, String name, @Nullable Language language) {
         member.claim();
-        member.changeProfile(name, language);
+        member.changeProfile(name, language == null ? member.locale() : language);
+        if (language != null) {
+            member.markLocaleChosen();
+        }
         // This also publishes the change.
         confirmEmail.confirm(member, new EmailAddress(member.email()));
         tokens.deleteAll(member.id());

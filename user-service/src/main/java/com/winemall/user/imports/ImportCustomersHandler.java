@@ -186,7 +186,8 @@ class ImportCustomersHandler {
                             passwords.none(),
                             options.language(),
                             Role.CUSTOMER,
-                            false));
+                            false)
+                            .withLocaleAsDefault());
         }
 
         private List<CustomerGroupId> groupsOf(CustomerRow row) {

@@ -55,6 +55,9 @@ public final class Member extends EntityWithAssignedId<UUID> {
     @Convert(converter = LanguageConverter.class)
     private Language locale;
 
+    /// False while the member has the language that the shop or its staff gave the account.
+    private boolean localeChosen;
+
     @Enumerated(EnumType.STRING)
     private Grade grade;
 
@@ -118,6 +121,7 @@ public final class Member extends EntityWithAssignedId<UUID> {
         this.name = wanted.name();
         this.passwordHash = wanted.passwordHash();
         this.locale = wanted.locale();
+        this.localeChosen = wanted.localeChosen();
         this.grade = Grade.STANDARD;
         this.role = wanted.role();
         this.emailConfirmed = wanted.verified();
@@ -271,6 +275,7 @@ public final class Member extends EntityWithAssignedId<UUID> {
                 name,
                 grade,
                 locale,
+                localeChosen ? null : true,
                 role,
                 emailConfirmed,
                 adult,
@@ -381,6 +386,15 @@ public final class Member extends EntityWithAssignedId<UUID> {
         name = newName;
         locale = newLocale;
         return true;
+    }
+
+    /// Records that the language is the member's own choice.
+    ///
+    /// @return whether it was only a default before
+    public boolean markLocaleChosen() {
+        boolean wasDefault = !localeChosen;
+        localeChosen = true;
+        return wasDefault;
     }
 
     /// The change takes effect with the next access token.

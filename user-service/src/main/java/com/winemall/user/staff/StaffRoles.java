@@ -107,7 +107,8 @@ class StaffRoles {
         var name = email.value().substring(0, email.value().indexOf('@'));
         var language = members.findOneById(invitedBy.value()).orElseThrow().locale();
         return registerMembers.handle(
-                new NewMember(email, name, passwordHash, language, Role.CUSTOMER, false));
+                new NewMember(email, name, passwordHash, language, Role.CUSTOMER, false)
+                        .withLocaleAsDefault());
     }
 
     /// Replaces the member's earlier invitation.

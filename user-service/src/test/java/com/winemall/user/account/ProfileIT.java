@@ -143,19 +143,32 @@ class ProfileIT {
     }
 
     @Test
+    void a_language_is_only_a_default_until_the_member_chooses_one() {
+        var member = api.aMember();
+        var administrator = api.get("/api/users/me", bearer(api.administratorToken()));
+
+        var renamed = api.patch("/api/users/me", Map.of("name", "Bora"), member.bearer());
+        var chosen = api.patch("/api/users/me", Map.of("locale", "ko"), member.bearer());
+
+        assertThat(administrator.text("localeIsDefault")).isEqualTo("true");
+        assertThat(renamed.text("localeIsDefault")).isEqualTo("true");
+        assertThat(chosen.json().has("localeIsDefault")).isFalse();
+    }
+
+    @Test
     void absent_and_equal_fields_change_nothing() {
         var member = api.aMember();
 
         var onlyName = api.patch("/api/users/me", Map.of("name", "Bora"), member.bearer());
         var nothing = api.patch("/api/users/me", "{}", member.bearer());
-        var same =
-                api.patch(
-                        "/api/users/me", "{\"name\":\"Bora\",\"locale\":\"ko\"}", member.bearer());
+        var both = Map.of("name", "Bora", "locale", "ko");
+        var first = api.patch("/api/users/me", both, member.bearer());
+        var same = api.patch("/api/users/me", both, member.bearer());
 
         assertThat(onlyName.text("locale")).isEqualTo("ko");
-        assertThat(List.of(nothing, same))
-                .allSatisfy(answer -> assertThat(answer.json()).isEqualTo(onlyName.json()));
-        assertThat(eventsOf(member)).extracting(UserEvent::version).containsExactly(1L, 2L);
+        assertThat(nothing.json()).isEqualTo(onlyName.json());
+        assertThat(same.json()).isEqualTo(first.json());
+        assertThat(eventsOf(member)).extracting(UserEvent::version).containsExactly(1L, 2L, 3L);
     }
 
     @Test

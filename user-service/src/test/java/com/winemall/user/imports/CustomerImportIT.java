@@ -101,6 +101,7 @@ class CustomerImportIT {
                         "Mina Kim",
                         "\"emailConfirmed\":true",
                         "\"adult\":false",
+                        "\"localeIsDefault\":true",
                         "2024-03-01T00:00:00Z")
                 .doesNotContain("unclaimed");
         assertThat(

@@ -159,7 +159,9 @@ class StaffIT {
         var accepted =
                 api.post("/api/staff/acceptances", Map.of("token", invitation), bearer(login));
         assertThat(accepted.status()).isEqualTo(204);
-        assertThat(api.get("/api/users/me", bearer(login)).text("role")).isEqualTo("SUPPORT");
+        var profile = api.get("/api/users/me", bearer(login));
+        assertThat(profile.text("role")).isEqualTo("SUPPORT");
+        assertThat(profile.text("localeIsDefault")).isEqualTo("true");
     }
 
     @Test

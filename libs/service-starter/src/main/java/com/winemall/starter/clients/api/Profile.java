@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The response about a member.
 ///
+/// @param localeIsDefault true if the member has never chosen a language; else absent
 /// @param passwordless true if the member has no password; else absent
 /// @param unclaimed true if the account was imported and its owner has not claimed it; else absent
 /// @param advertisingConsentAt absent unless the member agrees to advertising
@@ -21,6 +22,7 @@ public record Profile(
         String name,
         Grade grade,
         Language locale,
+        @Nullable Boolean localeIsDefault,
         Role role,
         boolean emailConfirmed,
         boolean adult,
