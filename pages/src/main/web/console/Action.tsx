@@ -1,5 +1,5 @@
 import type { ComponentChildren } from "preact";
-import { useId, useRef } from "preact/hooks";
+import { useEffect, useId, useRef, useState } from "preact/hooks";
 import type { ChangeProps } from "../common/Change";
 import { Failure } from "../common/Failure";
 import { fieldsOf, type Fields } from "../common/Field";
@@ -88,5 +88,54 @@ export function Action<Name extends string = string, Result = unknown>({
         </button>
       </form>
     </DialogButton>
+  );
+}
+
+type MoreProps = {
+  /** Tells the menu of a section from that of the page. */
+  label?: string;
+  /** Actions, buttons that ask for confirmation, and links with the class `button`. */
+  children: ComponentChildren;
+};
+
+/**
+ * The menu of all actions but the main one. It is a disclosure, so Tab moves through it. Its button
+ * is hidden if the reader has none of these actions.
+ */
+export function MoreActions({ label = text.moreActions, children }: MoreProps) {
+  const [isOpen, setOpen] = useState(false);
+  const button = useRef<HTMLButtonElement>(null);
+  const id = useId();
+  useEffect(() => {
+    if (!isOpen) return;
+    const leave = ({ target }: Event) => {
+      if (!button.current!.parentElement!.contains(target as Node)) setOpen(false);
+    };
+    const events = ["pointerdown", "focusin"];
+    events.forEach((it) => addEventListener(it, leave));
+    return () => events.forEach((it) => removeEventListener(it, leave));
+  }, [isOpen]);
+  // The button takes the focus before a dialog opens, so that the dialog returns it there.
+  const close = () => {
+    if (!isOpen) return;
+    button.current!.focus();
+    setOpen(false);
+  };
+  return (
+    <div class="more-actions" onKeyDown={({ key }) => key === "Escape" && close()}>
+      <button
+        ref={button}
+        class="button"
+        type="button"
+        aria-expanded={isOpen}
+        aria-controls={id}
+        onClick={() => setOpen(!isOpen)}
+      >
+        {label}
+      </button>
+      <div id={id} onClickCapture={close}>
+        {children}
+      </div>
+    </div>
   );
 }

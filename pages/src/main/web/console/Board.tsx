@@ -1,4 +1,5 @@
 import type { ComponentChildren } from "preact";
+import { useLayoutEffect, useRef } from "preact/hooks";
 import { Field } from "../common/Field";
 import { Page } from "../common/Page";
 import { Outcome } from "./Outcome";
@@ -8,7 +9,7 @@ type Props = {
   title: string;
   /** Content that is shown beside the title. */
   aside?: ComponentChildren;
-  /** The main action of the page, and any others after it. */
+  /** The main action of the page, and after it `MoreActions` with all others. */
   action?: ComponentChildren;
   children?: ComponentChildren;
 };
@@ -31,12 +32,33 @@ export const Board = ({ title, aside, action, children }: Props) => (
   </Page>
 );
 
-/** A table that scrolls sideways if it is wider than its section. */
-export const Table = ({ label, children }: { label: string; children: ComponentChildren }) => (
-  <div class="scroll" role="group" aria-label={label} tabIndex={0}>
-    <table class="table">{children}</table>
-  </div>
-);
+/**
+ * A table that scrolls sideways if it is wider than its section. A phone shows the cells of each
+ * row below each other, with the headings of their columns as labels.
+ */
+export function Table({ label, children }: { label: string; children: ComponentChildren }) {
+  const table = useRef<HTMLTableElement>(null);
+  useLayoutEffect(() => labelCells(table.current!));
+  return (
+    <div class="scroll" role="group" aria-label={label} tabIndex={0}>
+      <table ref={table} class="table stacked">
+        {children}
+      </table>
+    </div>
+  );
+}
+
+function labelCells(table: HTMLTableElement) {
+  const headings = [...table.querySelectorAll(":scope > thead > tr > *")];
+  for (const { children: cells } of table.querySelectorAll(":scope > tbody > tr")) {
+    // Columns are counted from the end, because a row lacks its first cell if that spans rows.
+    [...cells].forEach((cell, index) => {
+      const heading = headings.at(index - cells.length)?.textContent;
+      if (heading) cell.setAttribute("data-label", heading);
+      else cell.removeAttribute("data-label");
+    });
+  }
+}
 
 /** The headings of a table whose columns all hold text. */
 export const Head = ({ titles }: { titles: string[] }) => (

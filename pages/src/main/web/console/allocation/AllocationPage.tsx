@@ -31,7 +31,7 @@ import { Shares } from "./Shares";
 import { LeftoverChoice, leftoverOf } from "./LeftoverChoice";
 import { ListEditor } from "./ListEditor";
 import { titleOf } from "../../common/wineTexts";
-import { Action } from "../Action";
+import { Action, MoreActions } from "../Action";
 import { WriteOff } from "../release/WriteOff";
 import { CaseNotice } from "../stock/CaseNotice";
 import { MessageField } from "./MessageField";
@@ -70,20 +70,16 @@ export function AllocationPage({ id }: { id: string }) {
   return (
     <Board
       title={it.name}
-      aside={
-        <>
-          <AllocationState of={it} />
-          <EarningsLink of={it.id} />
-          <Actions
-            allocation={it}
-            canCancel={!!event.data && !event.data.calledOff}
-            reload={reload}
-          />
-        </>
+      aside={<AllocationState of={it} />}
+      action={
+        <Actions
+          allocation={it}
+          canCancel={!!event.data && !event.data.calledOff}
+          reload={reload}
+        />
       }
     >
       {event.data?.calledOff && <CancellationProgress of={id} />}
-      {isRunning(it) && <SharedChanges allocation={it} reload={reload} />}
       <ItemTable
         items={itemsOf(it)}
         chosen={item}
@@ -190,8 +186,19 @@ function Summary({ allocation, item, reload }: ItemProps) {
   const { productId, quantity, price, status, available, leftover, totals } = item;
   const { data: wine } = useLoaded(apiPath("/api/products/{id}", { id: productId }));
   const words = text.allocation;
+  const isOver = status === "RETURNING" || status === "CLOSED";
   return (
-    <Section title={wine && items.length > 1 ? titleOf(wine) : text.bottles}>
+    <Section
+      title={wine && items.length > 1 ? titleOf(wine) : text.bottles}
+      aside={
+        <MoreActions label={text.actionsForWine}>
+          {!isOver && <Changes allocation={allocation} item={item} reload={reload} />}
+          {items.length > 1 && !item.calledOff && (
+            <CancelWine of={id} productId={productId} reload={reload} />
+          )}
+        </MoreActions>
+      }
+    >
       <div class="stack">
         <CaseNotice of={wine} />
         {available !== undefined && (
@@ -218,12 +225,7 @@ function Summary({ allocation, item, reload }: ItemProps) {
           {words.destinations[leftover.to]}.{" "}
           {!!minimumBottles && text.offer.minimumIs({ bottles: minimumBottles })}
         </p>
-        <div class="actions">
-          <Changes allocation={allocation} item={item} reload={reload} />
-          {items.length > 1 && !item.calledOff && (
-            <CancelWine of={id} productId={productId} reload={reload} />
-          )}
-        </div>
+        {isOver && <p class="soft">{words.over}</p>}
       </div>
     </Section>
   );
@@ -236,8 +238,10 @@ function Actions({ allocation, canCancel, reload }: Props & { canCancel: boolean
     await reload();
   };
   return (
-    <div class="row push">
+    <MoreActions>
       {isRunning(allocation) && <AnnounceLink sale={allocation.id} />}
+      <EarningsLink of={allocation.id} />
+      {isRunning(allocation) && <SharedChanges allocation={allocation} reload={reload} />}
       {allocation.status === "SCHEDULED" && (
         <ConfirmButton
           label={words.openNow}
@@ -270,7 +274,7 @@ function Actions({ allocation, canCancel, reload }: Props & { canCancel: boolean
         detail={text.undo.allocation}
         list={paths.allocations}
       />
-    </div>
+    </MoreActions>
   );
 }
 
@@ -279,7 +283,6 @@ function Changes({ allocation, item, reload }: ItemProps) {
   const items = itemsOf(allocation);
   const { productId, status, quantity, totals } = item;
   const words = text.allocation;
-  if (status === "RETURNING" || status === "CLOSED") return <p class="soft">{words.over}</p>;
   const change = async (fields: Record<string, string>) => {
     const body = {
       ...(fields["endsAt"] !== minuteOf(endsAt) && { endsAt: instantOf(fields["endsAt"]!) }),
@@ -356,7 +359,7 @@ function SharedChanges({ allocation, reload }: Props) {
   const words = text.allocation;
   const hasChoiceOfMethods = useMethodsForSales().length > 0;
   return (
-    <div class="actions">
+    <>
       <Action
         title={words.changeMessage}
         button={text.save}
@@ -385,6 +388,6 @@ function SharedChanges({ allocation, reload }: Props) {
           <SaleMethodFields of={allocation.waysToPay} />
         </Action>
       )}
-    </div>
+    </>
   );
 }

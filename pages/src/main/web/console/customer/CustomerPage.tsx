@@ -1,19 +1,19 @@
 import { useState } from "preact/hooks";
-import type { Order } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { now } from "../../common/clock";
-import { day, deadline, longDay, money, ordinal, time } from "../../common/format";
+import { day, deadline, longDay, ordinal, time } from "../../common/format";
+import { OrderTotal } from "../../common/OrderTotal";
 import { useLoaded } from "../../common/useLoaded";
-import type { Participation } from "../api";
+import type { Participation, Saga } from "../api";
 import { Board } from "../Board";
 import { mailColumns } from "../MailsPage";
-import { OrderLink } from "../order/OrdersPage";
+import { listedLinesOf, OrderLink } from "../order/OrdersPage";
 import { Rows } from "../Rows";
 import { Section } from "../Section";
 import { Since } from "../Since";
 import { may } from "../staff";
 import { text } from "../text";
-import { CustomerRecord, Unclaimed } from "./CustomerRecord";
+import { CustomerActions, CustomerRecord, Unclaimed, useRecord } from "./CustomerRecord";
 import { OrderForCaller } from "./OrderForCaller";
 import { lookOf, stepsOf, storyOf, verdictOf } from "./story";
 import { useTitles } from "../order/lineTitles";
@@ -31,6 +31,7 @@ export function CustomerPage({ id }: { id: string }) {
     isAway,
     reload,
   } = useLoaded(apiPath("/api/users/{id}", { id }), () => PACE);
+  const record = useRecord(member?.id);
   const [placed, setPlaced] = useState(0);
   if (!member && !problem && !isAway) return <main id="main" class="page" aria-busy="true" />;
   const isUnconfirmed = member && !member.emailConfirmed && !member.unclaimed;
@@ -47,12 +48,13 @@ export function CustomerPage({ id }: { id: string }) {
           </>
         )
       }
+      action={member && <CustomerActions of={member} loaded={record} reload={reload} />}
     >
       {isUnconfirmed && <p class="notice warning">{words.unconfirmedDetail}</p>}
       {member?.unclaimed && <Unclaimed of={member} />}
       {problem && <FormerContact of={id} />}
       <Events of={id} />
-      {member && <CustomerRecord of={member} reload={reload} />}
+      {member && <CustomerRecord of={member} loaded={record} />}
       <Rows
         // A new key renders the list afresh. Otherwise the order that was just placed would wait
         // behind the "+1" button.
@@ -64,7 +66,10 @@ export function CustomerPage({ id }: { id: string }) {
         columns={[
           { title: text.order, cell: ({ id }) => <OrderLink id={id} /> },
           { title: text.placed, cell: ({ placedAt }) => <Since at={placedAt} /> },
-          { title: text.wine, cell: ({ lines }) => lines.map((line) => <Line of={line} />) },
+          {
+            title: text.wine,
+            cell: (order) => listedLinesOf(order).map((line) => <Line of={line} />),
+          },
           {
             title: text.state,
             cell: (order) => (
@@ -81,7 +86,7 @@ export function CustomerPage({ id }: { id: string }) {
               </p>
             ),
           },
-          { title: text.total, cell: ({ total }) => total > 0 && money(total), isAmount: true },
+          { title: text.total, cell: (order) => <OrderTotal of={order} />, isAmount: true },
         ]}
         none={words.noOrders}
         isPaged
@@ -108,7 +113,7 @@ export function CustomerPage({ id }: { id: string }) {
   );
 }
 
-function Line({ of: line }: { of: Order["lines"][number] }) {
+function Line({ of: line }: { of: Saga["lines"][number] }) {
   const titleOf = useTitles([line]);
   return (
     <div>

@@ -8,7 +8,7 @@ import type { Member } from "../../common/member";
 import { call } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
-import { Action } from "../Action";
+import { Action, MoreActions } from "../Action";
 import { DeleteButton } from "../DeleteButton";
 import { Fact } from "../Fact";
 import { Section } from "../Section";
@@ -21,13 +21,16 @@ const words = text.customerRecord;
 
 type Props = { of: Member; reload: () => Promise<void> };
 
+export const useRecord = (id: string | undefined) =>
+  useLoaded(id && apiPath("/api/users/{id}/record", { id }));
+
+type RecordProps = { of: Member; loaded: ReturnType<typeof useRecord> };
+
 /** What the customer has spent, and what the merchant keeps about them. */
-export function CustomerRecord({ of: member, reload }: Props) {
-  const loaded = useLoaded(apiPath("/api/users/{id}/record", { id: member.id }));
+export function CustomerRecord({ of: member, loaded }: RecordProps) {
   const spending = useLoaded(apiPath("/api/customers/{id}/spending", { id: member.id })).data;
   const record = loaded.data;
   const statement = record?.consentStatement;
-  const changed = async () => void (await Promise.all([loaded.reload(), reload()]));
   const list = text.customerList;
   const consentAt = member.advertisingConsentAt;
 
@@ -58,28 +61,6 @@ export function CustomerRecord({ of: member, reload }: Props) {
             </p>
           )}
           {record.note && <p class="customer-note">{record.note}</p>}
-          <div class="actions">
-            <Action
-              title={words.editNote}
-              button={words.saveNote}
-              action={(body: Fields<"note">) =>
-                call("PUT", apiPath("/api/users/{id}/note", { id: member.id }), { body }).then(
-                  changed,
-                )
-              }
-            >
-              <TextArea
-                name="note"
-                label={words.note}
-                hint={words.noteHint}
-                maxLength={2000}
-                defaultValue={record.note}
-              />
-            </Action>
-            {mayCall("POST /api/customer-groups/{id}/members") && (
-              <GroupsOf of={member} reload={changed} />
-            )}
-          </div>
           {record.advertising.length > 0 && (
             <details>
               <summary>{words.history}</summary>
@@ -105,8 +86,36 @@ export function CustomerRecord({ of: member, reload }: Props) {
           )}
         </>
       )}
-      {consentAt && (
-        <div class="row">
+    </Section>
+  );
+}
+
+export function CustomerActions({ of: member, loaded, reload }: Props & RecordProps) {
+  const record = loaded.data;
+  if (!record) return null;
+  const changed = async () => void (await Promise.all([loaded.reload(), reload()]));
+  return (
+    <>
+      <Action
+        title={words.editNote}
+        button={words.saveNote}
+        action={(body: Fields<"note">) =>
+          call("PUT", apiPath("/api/users/{id}/note", { id: member.id }), { body }).then(changed)
+        }
+      >
+        <TextArea
+          name="note"
+          label={words.note}
+          hint={words.noteHint}
+          maxLength={2000}
+          defaultValue={record.note}
+        />
+      </Action>
+      <MoreActions>
+        {mayCall("POST /api/customer-groups/{id}/members") && (
+          <GroupsOf of={member} reload={changed} />
+        )}
+        {member.advertisingConsentAt && (
           <ConfirmButton
             label={words.withdraw}
             title={words.withdrawTitle({ name: member.name })}
@@ -120,14 +129,12 @@ export function CustomerRecord({ of: member, reload }: Props) {
           >
             <p>{words.withdrawDetail}</p>
           </ConfirmButton>
-        </div>
-      )}
-      {record && member.role === "CUSTOMER" && (
-        <div class="row">
+        )}
+        {member.role === "CUSTOMER" && (
           <BlockButton of={member} isBlocked={!!record.block} reload={changed} />
-        </div>
-      )}
-    </Section>
+        )}
+      </MoreActions>
+    </>
   );
 }
 

@@ -1,12 +1,13 @@
 import { apiPath } from "../../common/apiPath";
 import { Failure } from "../../common/Failure";
-import { money } from "../../common/format";
+import { OrderTotal } from "../../common/OrderTotal";
 import { useQuery } from "../../common/router";
 import { SearchForm } from "../../common/SearchForm";
 import { useLoaded } from "../../common/useLoaded";
 import type { FoundCustomer } from "../api";
 import { Board, Head, Table } from "../Board";
 import { OrderLink, winesOf } from "../order/OrdersPage";
+import { OrderState } from "../order/OrderState";
 import { Rows } from "../Rows";
 import { Section } from "../Section";
 import { Since } from "../Since";
@@ -112,8 +113,8 @@ function Found({ q }: { q: string }) {
             { title: text.order, cell: ({ id }) => <OrderLink id={id} /> },
             { title: text.customer, cell: ({ customerId }) => <CustomerLink id={customerId!} /> },
             { title: text.wine, cell: winesOf },
-            { title: text.state, cell: ({ status }) => text.orderStates[status] },
-            { title: text.total, cell: ({ total }) => money(total), isAmount: true },
+            { title: text.state, cell: (order) => <OrderState of={order} /> },
+            { title: text.total, cell: (order) => <OrderTotal of={order} />, isAmount: true },
             { title: text.placed, cell: ({ placedAt }) => <Since at={placedAt} />, isAmount: true },
           ]}
           none={text.noOrders}

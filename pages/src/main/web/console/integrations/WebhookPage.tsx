@@ -8,7 +8,7 @@ import { useQuery } from "../../common/router";
 import { Select } from "../../common/SearchForm";
 import { call } from "../../common/session";
 import { forgetAnswers, useLoaded } from "../../common/useLoaded";
-import { Action } from "../Action";
+import { Action, MoreActions } from "../Action";
 import { Board } from "../Board";
 import { DeleteButton } from "../DeleteButton";
 import { Fact } from "../Fact";
@@ -47,16 +47,18 @@ export function WebhookPage({ id }: { id: string }) {
       action={
         <>
           {webhook.active && (
-            <>
-              <Action
-                isMain
-                title={words.test}
-                button={words.sendNow}
-                done={words.sending}
-                action={test}
-              >
-                <p>{words.testDetail}</p>
-              </Action>
+            <Action
+              isMain
+              title={words.test}
+              button={words.sendNow}
+              done={words.sending}
+              action={test}
+            >
+              <p>{words.testDetail}</p>
+            </Action>
+          )}
+          <MoreActions>
+            {webhook.active && (
               <Action
                 title={words.sendMissing}
                 button={words.sendNow}
@@ -67,33 +69,33 @@ export function WebhookPage({ id }: { id: string }) {
               >
                 <p>{words.sendMissingDetail}</p>
               </Action>
-            </>
-          )}
-          <Action
-            title={words.change}
-            button={text.save}
-            done={text.saved}
-            action={(fields: Fields<"name" | "url">) =>
-              call("PUT", path, { body: formOf(fields) }).then(reload)
-            }
-          >
-            <WebhookFields key={webhook.active} of={webhook} />
-          </Action>
-          <Action
-            title={words.replaceSecret}
-            button={words.replaceNow}
-            done={words.replaced}
-            action={replaceSecret}
-          >
-            <p>{words.replaceDetail}</p>
-            {webhook.previousSecretUntil && <p class="notice warning">{words.replaceAgain}</p>}
-          </Action>
-          <DeleteButton
-            name={webhook.name}
-            path={path}
-            detail={words.deleteDetail}
-            list={paths.integrations}
-          />
+            )}
+            <Action
+              title={words.change}
+              button={text.save}
+              done={text.saved}
+              action={(fields: Fields<"name" | "url">) =>
+                call("PUT", path, { body: formOf(fields) }).then(reload)
+              }
+            >
+              <WebhookFields key={webhook.active} of={webhook} />
+            </Action>
+            <Action
+              title={words.replaceSecret}
+              button={words.replaceNow}
+              done={words.replaced}
+              action={replaceSecret}
+            >
+              <p>{words.replaceDetail}</p>
+              {webhook.previousSecretUntil && <p class="notice warning">{words.replaceAgain}</p>}
+            </Action>
+            <DeleteButton
+              name={webhook.name}
+              path={path}
+              detail={words.deleteDetail}
+              list={paths.integrations}
+            />
+          </MoreActions>
         </>
       }
     >

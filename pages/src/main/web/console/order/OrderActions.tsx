@@ -1,3 +1,4 @@
+import { Fragment, type ComponentChildren } from "preact";
 import type { Order, OrderStatus, Shipment, Withdrawal } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { ChangeAddress, hasOpenAddress } from "../../common/ChangeAddress";
@@ -7,7 +8,7 @@ import { localized } from "../../common/language";
 import { numbersOf } from "../../common/Parcels";
 import { call } from "../../common/session";
 import { useLoaded } from "../../common/useLoaded";
-import { Action } from "../Action";
+import { Action, MoreActions } from "../Action";
 import { benchOf } from "../packing/orders";
 import paths from "../paths.json";
 import { has, mayCall } from "../staff";
@@ -24,10 +25,16 @@ import { PaymentMethodForCaller } from "./PaymentMethodForCaller";
 export const GONE_OUT: OrderStatus[] = ["COLLECTED", "SHIPPING", "DELIVERED"];
 const PAID: OrderStatus[] = ["PREPARING", "READY", ...GONE_OUT];
 
-type Props = { order: Order; withdrawals: Withdrawal[]; reload: () => Promise<void> };
+type Props = {
+  order: Order;
+  withdrawals: Withdrawal[];
+  reload: () => Promise<void>;
+  /** Further entries of the menu. */
+  children: ComponentChildren;
+};
 
 /** The actions that staff can take on an order once the saga has decided it. */
-export function OrderActions({ order, withdrawals, reload }: Props) {
+export function OrderActions({ order, withdrawals, reload, children }: Props) {
   const post = async (...step: Step) => {
     await takeStep(order.id, ...step);
     await reload();
@@ -64,186 +71,201 @@ export function OrderActions({ order, withdrawals, reload }: Props) {
   const isSent = order.fulfilment?.type === "DELIVERY";
   const isCollected = order.fulfilment?.type === "PICKUP";
   const next = mayGiveOut ? nextStepOf(order) : undefined;
+  const lacksMoney = !!order.directPayment?.missing;
+  // An order of a release has no fulfilment yet, and a shop without stores can only ship it.
+  const main =
+    next === "makeReady" && offered?.pickup === false
+      ? "ship"
+      : (next ?? (lacksMoney ? "recordMoney" : undefined));
+  const steps = {
+    confirmContents: mayGiveOut && order.contentsChangedAt && (
+      <Action
+        title={text.confirmContents}
+        isMain={main === "confirmContents"}
+        done={text.saved}
+        button={text.contentsAreRight}
+        action={() => post("packing", {})}
+      >
+        <p>{text.contentsChanged}</p>
+      </Action>
+    ),
+    makeReady: mayGiveOut && order.status === "PREPARING" && !isSent && (
+      <Action
+        title={text.makeReady}
+        isMain={main === "makeReady"}
+        done={text.saved}
+        button={text.readyNow}
+        action={({ storeId }) => post("readiness", { storeId })}
+      >
+        <StoreChoice of={order} />
+        <p>{text.readyDetail}</p>
+      </Action>
+    ),
+    handOver: mayGiveOut && (order.status === "READY" || next === "handOver") && (
+      <a class={main === "handOver" ? "button primary" : "button"} href={paths.pickup}>
+        {text.handOver}
+      </a>
+    ),
+    pack: mayGiveOut && isPaid && isSent && !order.packedAt && !order.contentsChangedAt && (
+      <Action
+        title={text.pack}
+        isMain={main === "pack"}
+        done={text.saved}
+        button={text.packNow}
+        action={() => post("packing", {})}
+      >
+        <p>{text.packDetail}</p>
+      </Action>
+    ),
+    ship: mayGiveOut && isPaid && !isCollected && (
+      <Action
+        title={text.ship}
+        isMain={main === "ship"}
+        done={text.saved}
+        button={text.shipNow}
+        action={ship}
+      >
+        <ShipmentFields />
+      </Action>
+    ),
+    deliver: mayCall("POST /api/orders/{id}/delivery") &&
+      order.status === "SHIPPING" &&
+      !order.refunded && (
+        <Action
+          title={text.deliver}
+          isMain={main === "deliver"}
+          done={text.saved}
+          button={text.deliverNow}
+          action={() => post("delivery", {})}
+        >
+          <p>{text.deliverDetail}</p>
+        </Action>
+      ),
+    recordMoney: order.directPayment && (
+      <RecordMoney order={order} onChange={reload} isMain={main === "recordMoney"} />
+    ),
+  };
   return (
-    <div class="actions">
-      {mayGiveOut && order.contentsChangedAt && (
-        <Action
-          title={text.confirmContents}
-          isMain={next === "confirmContents"}
-          done={text.saved}
-          button={text.contentsAreRight}
-          action={() => post("packing", {})}
-        >
-          <p>{text.contentsChanged}</p>
-        </Action>
-      )}
-      {mayGiveOut && order.status === "PREPARING" && !isSent && (
-        <Action
-          title={text.makeReady}
-          isMain={next === "makeReady" && (isCollected || !!offered?.pickup)}
-          done={text.saved}
-          button={text.readyNow}
-          action={({ storeId }) => post("readiness", { storeId })}
-        >
-          <StoreChoice of={order} />
-          <p>{text.readyDetail}</p>
-        </Action>
-      )}
-      {mayGiveOut && (order.status === "READY" || next === "handOver") && (
-        <a class={next === "handOver" ? "button primary" : "button"} href={paths.pickup}>
-          {text.handOver}
-        </a>
-      )}
-      {mayGiveOut && isPaid && isSent && !order.packedAt && !order.contentsChangedAt && (
-        <Action
-          title={text.pack}
-          isMain={next === "pack"}
-          done={text.saved}
-          button={text.packNow}
-          action={() => post("packing", {})}
-        >
-          <p>{text.packDetail}</p>
-        </Action>
-      )}
-      {mayGiveOut && isPaid && !isCollected && (
-        <Action
-          title={text.ship}
-          isMain={next === "ship"}
-          done={text.saved}
-          button={text.shipNow}
-          action={ship}
-        >
-          <ShipmentFields />
-        </Action>
-      )}
-      {mayCall("POST /api/orders/{id}/delivery") &&
-        order.status === "SHIPPING" &&
-        !order.refunded && (
+    <>
+      {main && <Fragment key={main}>{steps[main]}</Fragment>}
+      <MoreActions>
+        {main !== "confirmContents" && steps.confirmContents}
+        {main !== "makeReady" && steps.makeReady}
+        {main !== "handOver" && steps.handOver}
+        {main !== "pack" && steps.pack}
+        {main !== "ship" && steps.ship}
+        {main !== "deliver" && steps.deliver}
+        {mayGiveOut && isPaid && (
+          <a class="button" href={benchOf(order)}>
+            {text.checkBottles}
+          </a>
+        )}
+        {(isSent || (!isCollected && offered?.delivery)) && hasOpenAddress(order) && (
+          <ChangeAddress order={order} reload={reload} isForStaff Form={Action} />
+        )}
+        {mayCall("DELETE /api/orders/{id}/packing") && isPaid && order.packedAt && (
           <Action
-            title={text.deliver}
-            isMain={next === "deliver"}
+            title={text.unpack}
             done={text.saved}
-            button={text.deliverNow}
-            action={() => post("delivery", {})}
+            button={text.unpackNow}
+            action={undo("packing")}
           >
-            <p>{text.deliverDetail}</p>
+            <p>{text.unpackDetail}</p>
           </Action>
         )}
-      {mayGiveOut && isPaid && (
-        <a class="button" href={benchOf(order)}>
-          {text.checkBottles}
-        </a>
-      )}
-      {(isSent || (!isCollected && offered?.delivery)) && hasOpenAddress(order) && (
-        <ChangeAddress order={order} reload={reload} isForStaff Form={Action} />
-      )}
-      {mayCall("DELETE /api/orders/{id}/packing") && isPaid && order.packedAt && (
-        <Action
-          title={text.unpack}
-          done={text.saved}
-          button={text.unpackNow}
-          action={undo("packing")}
-        >
-          <p>{text.unpackDetail}</p>
-        </Action>
-      )}
-      {mayCall("POST /api/orders/{id}/shipment") &&
-        order.status === "SHIPPING" &&
-        !order.refunded && (
+        {mayCall("POST /api/orders/{id}/shipment") &&
+          order.status === "SHIPPING" &&
+          !order.refunded && (
+            <Action
+              title={text.correctShipment}
+              done={text.saved}
+              button={text.saveShipment}
+              action={ship}
+            >
+              <ShipmentFields of={order.shipment} />
+            </Action>
+          )}
+        {mayCall("DELETE /api/orders/{id}/shipment") &&
+          order.status === "SHIPPING" &&
+          !order.refunded && (
+            <Action
+              title={text.undoShipment}
+              done={text.saved}
+              button={text.undoShipmentNow}
+              action={undo("shipment")}
+            >
+              <p>{text.undoShipmentDetail}</p>
+            </Action>
+          )}
+        {mayCall("DELETE /api/orders/{id}/delivery") && order.status === "DELIVERED" && (
           <Action
-            title={text.correctShipment}
+            title={text.undoDelivery}
             done={text.saved}
-            button={text.saveShipment}
-            action={ship}
+            button={text.undoDeliveryNow}
+            action={undo("delivery")}
           >
-            <ShipmentFields of={order.shipment} />
+            <p>{text.undoDeliveryDetail}</p>
           </Action>
         )}
-      {mayCall("DELETE /api/orders/{id}/shipment") &&
-        order.status === "SHIPPING" &&
-        !order.refunded && (
+        {mayCall("DELETE /api/orders/{id}/readiness") && order.status === "READY" && (
           <Action
-            title={text.undoShipment}
+            title={text.undoReadiness}
             done={text.saved}
-            button={text.undoShipmentNow}
-            action={undo("shipment")}
+            button={text.undoReadinessNow}
+            action={undo("readiness")}
           >
-            <p>{text.undoShipmentDetail}</p>
+            <p>{text.undoReadinessDetail}</p>
           </Action>
         )}
-      {mayCall("DELETE /api/orders/{id}/delivery") && order.status === "DELIVERED" && (
-        <Action
-          title={text.undoDelivery}
-          done={text.saved}
-          button={text.undoDeliveryNow}
-          action={undo("delivery")}
-        >
-          <p>{text.undoDeliveryDetail}</p>
-        </Action>
-      )}
-      {mayCall("DELETE /api/orders/{id}/readiness") && order.status === "READY" && (
-        <Action
-          title={text.undoReadiness}
-          done={text.saved}
-          button={text.undoReadinessNow}
-          action={undo("readiness")}
-        >
-          <p>{text.undoReadinessDetail}</p>
-        </Action>
-      )}
-      {order.directPayment && (
-        <RecordMoney
-          order={order}
-          onChange={reload}
-          isMain={!next && order.directPayment.missing > 0}
-        />
-      )}
-      <GiveMoneyBack order={order} onChange={reload} />
-      <Reinstate order={order} onChange={reload} />
-      {has("SUPPORT") && order.status === "NOTPAYED" && order.fulfilment && (
-        <PaymentMethodForCaller order={order} reload={reload} />
-      )}
-      {mayCall("POST /api/orders/{id}/refunds") &&
-        PAID.includes(order.status) &&
-        order.hold !== "DISPUTE" &&
-        order.hold !== "IN_DOUBT" && (
-          <RefundForm order={order} withdrawals={withdrawals} reload={reload} />
+        {main !== "recordMoney" && steps.recordMoney}
+        <GiveMoneyBack order={order} onChange={reload} />
+        <Reinstate order={order} onChange={reload} />
+        {has("SUPPORT") && order.status === "NOTPAYED" && order.fulfilment && (
+          <PaymentMethodForCaller order={order} reload={reload} />
         )}
-      {mayCall("POST /api/orders/{id}/replacements") &&
-        GONE_OUT.includes(order.status) &&
-        !order.hold &&
-        !order.refunded && <ReplacementForm order={order} reload={reload} />}
-      {dueAt && (
-        <Action
-          title={order.status === "READY" ? text.moreTimeToCollect : text.moreTimeToPay}
-          button={text.saveDeadline}
-          done={text.saved}
-          action={giveMoreTime}
-        >
-          <Field
-            name="until"
-            type="datetime-local"
-            label={text.newDeadline}
-            min={minuteOf(dueAt)}
-            defaultValue={minuteOf(dueAt)}
-            required
-          />
-        </Action>
-      )}
-      {has("SUPPORT") && ["NOTPAYED", "PREPARING", "READY"].includes(order.status) && (
-        <Action
-          title={text.cancelOrder}
-          done={text.saved}
-          button={text.doActions.CANCEL}
-          isDangerous
-          action={({ reason, message }) => post("cancellation", { reason, message })}
-        >
-          <p>{order.status === "NOTPAYED" ? text.cancelUnpaid : text.cancelPaid}</p>
-          <Reason />
-          <CustomerMessage />
-        </Action>
-      )}
-    </div>
+        {mayCall("POST /api/orders/{id}/refunds") &&
+          PAID.includes(order.status) &&
+          order.hold !== "DISPUTE" &&
+          order.hold !== "IN_DOUBT" && (
+            <RefundForm order={order} withdrawals={withdrawals} reload={reload} />
+          )}
+        {mayCall("POST /api/orders/{id}/replacements") &&
+          GONE_OUT.includes(order.status) &&
+          !order.hold &&
+          !order.refunded && <ReplacementForm order={order} reload={reload} />}
+        {dueAt && (
+          <Action
+            title={order.status === "READY" ? text.moreTimeToCollect : text.moreTimeToPay}
+            button={text.saveDeadline}
+            done={text.saved}
+            action={giveMoreTime}
+          >
+            <Field
+              name="until"
+              type="datetime-local"
+              label={text.newDeadline}
+              min={minuteOf(dueAt)}
+              defaultValue={minuteOf(dueAt)}
+              required
+            />
+          </Action>
+        )}
+        {has("SUPPORT") && ["NOTPAYED", "PREPARING", "READY"].includes(order.status) && (
+          <Action
+            title={text.cancelOrder}
+            done={text.saved}
+            button={text.doActions.CANCEL}
+            isDangerous
+            action={({ reason, message }) => post("cancellation", { reason, message })}
+          >
+            <p>{order.status === "NOTPAYED" ? text.cancelUnpaid : text.cancelPaid}</p>
+            <Reason />
+            <CustomerMessage />
+          </Action>
+        )}
+        {children}
+      </MoreActions>
+    </>
   );
 }
 

@@ -22,7 +22,7 @@ import { stateOf } from "./OrderState";
 import { Refunds } from "./Refunds";
 import { Replacements } from "./Replacements";
 import { Returns } from "./Returns";
-import { SagaActions } from "./SagaActions";
+import { needsStaff, SagaActions } from "./SagaActions";
 import { waitsFor } from "./SagasPage";
 import { StaffActions } from "./StaffActions";
 import { Track } from "./Track";
@@ -77,6 +77,8 @@ export function OrderPage({ id }: { id: string }) {
         id: shortId(id),
         state: stateOf(order.data),
       });
+  const isBarred = isBarredFrom(order.data);
+  const sagaActions = it && <SagaActions saga={it} hasCoupon={hasCoupon} reload={reload} />;
   return (
     <Board
       title={title}
@@ -90,20 +92,24 @@ export function OrderPage({ id }: { id: string }) {
           {order.data.reason && <span class="badge ended">{text.reasons[order.data.reason]}</span>}
         </>
       }
+      action={
+        !isBarred &&
+        !onlyReads() && (
+          <OrderActions order={order.data} withdrawals={withdrawals} reload={reload}>
+            {it && !needsStaff(it) && sagaActions}
+          </OrderActions>
+        )
+      }
     >
       {order.data.hold && may("counter") && <ShortNotice orderId={id} />}
-      {isBarredFrom(order.data) ? (
-        <p class="notice">{text.problems.OWN_ORDER}</p>
-      ) : onlyReads() ? null : (
-        <OrderActions order={order.data} withdrawals={withdrawals} reload={reload} />
-      )}
+      {isBarred && <p class="notice">{text.problems.OWN_ORDER}</p>}
       {hasEnded(order.data) && (!it || it.state === "ORDER_CANCELED") && (
         <p class="soft">{text.orderEnded}</p>
       )}
       <Bill order={order.data} refunds={refunds.data ?? []} />
       <Facts order={order.data} />
       {it?.stuckReason && <WhyStuck saga={it} />}
-      {it && <SagaActions saga={it} hasCoupon={hasCoupon} reload={reload} />}
+      {it && needsStaff(it) && sagaActions}
       {may("payments") && <Disputes order={order.data} />}
       <MoneyEntries order={order.data} reload={reload} />
       <Returns withdrawals={withdrawals} reload={reload} />

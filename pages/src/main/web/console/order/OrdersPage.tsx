@@ -1,6 +1,6 @@
 import { apiPath } from "../../common/apiPath";
-import { money } from "../../common/format";
 import { numberOf } from "../../common/orderFacts";
+import { OrderTotal } from "../../common/OrderTotal";
 import { SearchForm, Select } from "../../common/SearchForm";
 import type { Saga } from "../api";
 import { CustomerName } from "../customer/CustomerName";
@@ -24,7 +24,13 @@ function Wines({ lines }: { lines: Saga["lines"] }) {
   return <>{texts.join(", ") || "–"}</>;
 }
 
-export const winesOf = ({ lines }: { lines: Saga["lines"] }) => <Wines lines={lines} />;
+type WithLines = { lines: Saga["lines"]; bought?: Saga["lines"] };
+
+/** The lines that an order still has, or those that were bought if all of them are refunded. */
+export const listedLinesOf = ({ lines, bought = [] }: WithLines) =>
+  lines.length > 0 ? lines : bought;
+
+export const winesOf = (order: WithLines) => <Wines lines={listedLinesOf(order)} />;
 
 export const OrderLink = ({ id }: { id: string }) => (
   <a href={`/console/orders/${id}`}>
@@ -58,7 +64,7 @@ export function OrdersPage() {
           { title: text.customer, cell: ({ customerId }) => <CustomerName id={customerId} /> },
           { title: text.state, cell: (order) => <OrderState of={order} /> },
           { title: text.wine, cell: (order) => <div class="story">{winesOf(order)}</div> },
-          { title: text.total, cell: ({ total }) => total > 0 && money(total), isAmount: true },
+          { title: text.total, cell: (order) => <OrderTotal of={order} />, isAmount: true },
           { title: text.placed, cell: ({ placedAt }) => <Since at={placedAt} />, isAmount: true },
         ]}
         none={text.noOrders}

@@ -8,6 +8,7 @@ import { call } from "../../common/session";
 import { useLoaded } from "../../common/useLoaded";
 import { Action } from "../Action";
 import type { OpenRefund } from "../api";
+import { Head, Table } from "../Board";
 import { Section } from "../Section";
 import { Since } from "../Since";
 import { may, onlyReads } from "../staff";
@@ -21,11 +22,12 @@ export function Refunds({ orderId, refunds, reload }: Props) {
   if (refunds.length === 0) return null;
   return (
     <Section title={text.refunds}>
-      <table class="table">
+      <Table label={text.refunds}>
+        <Head titles={[text.lineAmount, text.state, text.wine, text.reason, text.since]} />
         <tbody>
           {refunds.map((refund) => (
             <tr key={refund.id}>
-              <td class="amount">{money(refund.amount)}</td>
+              <td>{money(refund.amount)}</td>
               <td>
                 <RefundBadge state={refund.state} />
                 {may("payments") && !onlyReads() && (
@@ -49,13 +51,13 @@ export function Refunds({ orderId, refunds, reload }: Props) {
                     ),
                 )}
               </td>
-              <td class="amount">
+              <td>
                 <Since at={refund.requestedAt} />
               </td>
             </tr>
           ))}
         </tbody>
-      </table>
+      </Table>
     </Section>
   );
 }

@@ -2,6 +2,7 @@ import type { Order } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { postOnce } from "../../common/postOnce";
 import { Action } from "../Action";
+import { Head, Table } from "../Board";
 import { Section } from "../Section";
 import { Since } from "../Since";
 import { text } from "../text";
@@ -14,7 +15,8 @@ export function Replacements({ orders }: { orders: Order[] }) {
   if (orders.length === 0) return null;
   return (
     <Section title={text.replacements}>
-      <table class="table">
+      <Table label={text.replacements}>
+        <Head titles={[text.order, text.wine, text.state, text.since]} />
         <tbody>
           {orders.map((it) => (
             <tr key={it.id}>
@@ -25,13 +27,13 @@ export function Replacements({ orders }: { orders: Order[] }) {
               <td>
                 <OrderState of={it} />
               </td>
-              <td class="amount">
+              <td>
                 <Since at={it.placedAt} />
               </td>
             </tr>
           ))}
         </tbody>
-      </table>
+      </Table>
     </Section>
   );
 }

@@ -8,7 +8,7 @@ import { money } from "../../common/format";
 import { ReturnReasonField } from "../../common/ReturnReasonField";
 import { call } from "../../common/session";
 import { useQuote } from "../../common/useQuote";
-import { CustomerMessage } from "../Board";
+import { CustomerMessage, Head, Table } from "../Board";
 import { amountOf, MoneyField } from "../MoneyField";
 import { Section } from "../Section";
 import { Since } from "../Since";
@@ -30,7 +30,8 @@ export function Returns({
   if (withdrawals.length === 0) return null;
   return (
     <Section title={text.areas.returns}>
-      <table class="table">
+      <Table label={text.areas.returns}>
+        <Head titles={[text.wine, text.state, text.action, text.since]} />
         <tbody>
           {withdrawals.map((it) => (
             <tr key={it.id}>
@@ -39,13 +40,13 @@ export function Returns({
                 <ReturnState of={it} />
               </td>
               <td>{may("returns") && <ReturnActions of={it} done={reload} />}</td>
-              <td class="amount">
+              <td>
                 <Since at={it.requestedAt} />
               </td>
             </tr>
           ))}
         </tbody>
-      </table>
+      </Table>
     </Section>
   );
 }

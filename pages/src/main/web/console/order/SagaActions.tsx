@@ -33,6 +33,8 @@ function actionsOf({ state, paused, pendingCommand }: Saga): SagaAction[] {
   return actions.filter(([, isPossible]) => isPossible).map(([action]) => action);
 }
 
+export const needsStaff = ({ stuckReason, paused }: Saga) => stuckReason !== undefined || paused;
+
 type Props = { saga: Saga; hasCoupon: boolean; reload: () => Promise<void> };
 
 /**
@@ -98,7 +100,7 @@ export function SagaActions({ saga, hasCoupon, reload }: Props) {
       </button>
     </form>
   );
-  return saga.stuckReason !== undefined || saga.paused ? (
+  return needsStaff(saga) ? (
     <Section title={text.whatYouCanDo} span={5}>
       {form}
     </Section>

@@ -7,7 +7,7 @@ import { itemsOf } from "../../common/sales";
 import { call } from "../../common/session";
 import { useLoaded } from "../../common/useLoaded";
 import { titleOf } from "../../common/wineTexts";
-import { Action } from "../Action";
+import { Action, MoreActions } from "../Action";
 import type { EventItem } from "../api";
 import { Figure } from "../Fact";
 import paths from "../paths.json";
@@ -74,7 +74,17 @@ function Bottles({ event, item, reload }: ItemProps) {
     () => 2_000,
   ).data?.database;
   return (
-    <Section title={wine && itemsOf(event).length > 1 ? titleOf(wine) : text.bottles}>
+    <Section
+      title={wine && itemsOf(event).length > 1 ? titleOf(wine) : text.bottles}
+      aside={
+        <MoreActions label={text.actionsForWine}>
+          {item.status !== "CLOSED" && <Changes event={event} item={item} reload={reload} />}
+          {itemsOf(event).length > 1 && !item.calledOff && (
+            <CancelWine of={id} productId={productId} reload={reload} />
+          )}
+        </MoreActions>
+      }
+    >
       <dl class="stats">
         <Figure name={text.left} value={item.remaining} />
         <Figure name={text.ofBottles} value={item.quantity} />
@@ -98,12 +108,6 @@ function Bottles({ event, item, reload }: ItemProps) {
       {event.reason && !itemsOf(event).some((it) => it.missing) && (
         <Runbook section="a-sale-event-is-not-open" />
       )}
-      <div class="actions">
-        {item.status !== "CLOSED" && <Changes event={event} item={item} reload={reload} />}
-        {itemsOf(event).length > 1 && !item.calledOff && (
-          <CancelWine of={id} productId={productId} reload={reload} />
-        )}
-      </div>
     </Section>
   );
 }

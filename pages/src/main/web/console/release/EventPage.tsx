@@ -7,6 +7,7 @@ import { itemsOf } from "../../common/sales";
 import { call } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
+import { MoreActions } from "../Action";
 import { AnnounceLink } from "../announcement/AnnounceLink";
 import { Chart } from "../Chart";
 import { DeleteButton } from "../DeleteButton";
@@ -47,13 +48,8 @@ export function EventPage({ id }: { id: string }) {
   return (
     <Board
       title={it.name}
-      aside={
-        <>
-          <EventState of={it} />
-          {it.status !== "SCHEDULED" && <EarningsLink of={id} />}
-          <Actions event={it} reload={event.reload} />
-        </>
-      }
+      aside={<EventState of={it} />}
+      action={<Actions event={it} reload={event.reload} />}
     >
       {it.calledOff && <CancellationProgress of={id} />}
       {it.ballot && <Ballot event={it} ballot={it.ballot} />}
@@ -107,65 +103,74 @@ function Actions({ event, reload }: { event: SaleEvent; reload: () => Promise<vo
   const words = event.ballot ? text.ballot : text;
   const waiting = sumOf(itemsOf(event), "waiting");
   const isOpen = event.status === "OPEN" || event.status === "SOLD_OUT";
-  const simple = ({ SCHEDULED: "open", PAUSED: "resume" } as const)[event.status as string];
+  const isClosed = event.status === "CLOSED";
+  const start = (action: "open" | "resume") => (
+    <button
+      class={action === "resume" ? "button primary" : "button"}
+      type="button"
+      aria-disabled={isBusy}
+      onClick={() => void run(() => change(action))}
+    >
+      {action === "open" ? text.openNow : text.resume}
+    </button>
+  );
   return (
-    <div class="row push">
+    <>
       <Failure of={problem} />
-      {event.status !== "CLOSED" && (
-        <AnnounceLink sale={event.id} isMain={event.status === "SCHEDULED"} />
+      {isClosed ? (
+        <EarningsLink of={event.id} isMain />
+      ) : event.status === "PAUSED" ? (
+        start("resume")
+      ) : (
+        <AnnounceLink sale={event.id} isMain />
       )}
-      {event.status !== "CLOSED" && (
-        <a class="button" href={`${paths.events}/plan/${event.id}`}>
-          {words.changeEvent}
-        </a>
-      )}
-      {simple && (
-        <button
-          class={simple === "resume" ? "button primary" : "button"}
-          type="button"
-          aria-disabled={isBusy}
-          onClick={() => void run(() => change(simple))}
-        >
-          {simple === "open" ? text.openNow : text.resume}
-        </button>
-      )}
-      {isOpen && !event.ballot && (
-        <ConfirmButton
-          label={text.pause}
-          title={text.pauseTitle}
-          keep={text.keepSelling}
-          action={() => change("pause")}
-        >
-          <p>{text.pauseEventDetail}</p>
-        </ConfirmButton>
-      )}
-      {event.status !== "CLOSED" && (!event.ballot || event.ballot.stage === "DRAWN") && (
-        <ConfirmButton
-          label={text.close}
-          title={words.closeTitle}
-          keep={text.keepSelling}
-          class="danger"
-          action={() => change("close")}
-        >
-          <p>{event.ballot ? text.ballot.closeDetail : text.closeDetail({ waiting })}</p>
-        </ConfirmButton>
-      )}
-      {!event.calledOff && (
-        <CancelSaleButton
-          of={event.id}
-          title={words.cancelSaleTitle}
-          detail={text.cancelSaleDetail}
-          reload={reload}
-        />
-      )}
-      {(event.status === "SCHEDULED" || event.status === "CLOSED") && (
-        <DeleteButton
-          name={event.name}
-          path={apiPath("/api/events/{id}", { id: event.id })}
-          detail={text.undo.release}
-          list={paths.events}
-        />
-      )}
-    </div>
+      <MoreActions>
+        {event.status === "PAUSED" && <AnnounceLink sale={event.id} />}
+        {!isClosed && (
+          <a class="button" href={`${paths.events}/plan/${event.id}`}>
+            {words.changeEvent}
+          </a>
+        )}
+        {!isClosed && event.status !== "SCHEDULED" && <EarningsLink of={event.id} />}
+        {event.status === "SCHEDULED" && start("open")}
+        {isOpen && !event.ballot && (
+          <ConfirmButton
+            label={text.pause}
+            title={text.pauseTitle}
+            keep={text.keepSelling}
+            action={() => change("pause")}
+          >
+            <p>{text.pauseEventDetail}</p>
+          </ConfirmButton>
+        )}
+        {!isClosed && (!event.ballot || event.ballot.stage === "DRAWN") && (
+          <ConfirmButton
+            label={text.close}
+            title={words.closeTitle}
+            keep={text.keepSelling}
+            class="danger"
+            action={() => change("close")}
+          >
+            <p>{event.ballot ? text.ballot.closeDetail : text.closeDetail({ waiting })}</p>
+          </ConfirmButton>
+        )}
+        {!event.calledOff && (
+          <CancelSaleButton
+            of={event.id}
+            title={words.cancelSaleTitle}
+            detail={text.cancelSaleDetail}
+            reload={reload}
+          />
+        )}
+        {(event.status === "SCHEDULED" || isClosed) && (
+          <DeleteButton
+            name={event.name}
+            path={apiPath("/api/events/{id}", { id: event.id })}
+            detail={text.undo.release}
+            list={paths.events}
+          />
+        )}
+      </MoreActions>
+    </>
   );
 }

@@ -1,17 +1,19 @@
+import { Fragment } from "preact";
 import { useState } from "preact/hooks";
 import type { Api, Wine } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { Field, type Fields } from "../../common/Field";
 import { money, number } from "../../common/format";
-import { Page } from "../../common/Page";
+import { sizeOf } from "../../common/pictures";
 import { postOnce } from "../../common/postOnce";
 import { call } from "../../common/session";
 import { useLoaded } from "../../common/useLoaded";
+import { messages } from "../../messages";
 import type { Stock } from "../api";
 import { CounterSale } from "../counter/CounterSale";
 import { DeleteButton } from "../DeleteButton";
+import { Fact } from "../Fact";
 import { OrderLink } from "../order/OrdersPage";
-import { Outcome } from "../Outcome";
 import paths from "../paths.json";
 import { Rows } from "../Rows";
 import { Section } from "../Section";
@@ -22,8 +24,8 @@ import { Replenishments } from "./StockPage";
 import { Amount, changesOf, WineFields } from "./WineFields";
 import { WinePhoto } from "./WinePhoto";
 import { WineStatus } from "./WineStatus";
-import { titleOf } from "../../common/wineTexts";
-import { Action } from "../Action";
+import { termsOf, titleOf } from "../../common/wineTexts";
+import { Action, MoreActions } from "../Action";
 import { Board } from "../Board";
 import { CaseNotice } from "./CaseNotice";
 
@@ -43,176 +45,210 @@ export function WinePage({ id }: { id: string }) {
     setOpenOrders(changed.openOrders ?? []);
     await wine.reload();
   };
+  const mayEdit = mayCall("PATCH /api/products/{id}");
+  const main = !mayEdit ? "receive" : status === "DRAFT" ? "list" : "edit";
+  const actions = {
+    edit: mayEdit && (
+      <Action
+        title={text.editWine}
+        isMain={main === "edit"}
+        isWide
+        button={text.save}
+        done={text.saved}
+        action={async (fields) => {
+          await call("PATCH", path, { body: changesOf(fields) });
+          await wine.reload();
+        }}
+      >
+        <WineFields wine={wine.data} terms={terms} />
+      </Action>
+    ),
+    receive: (
+      <Action
+        title={text.receive}
+        isMain={main === "receive"}
+        button={text.receiveNow}
+        done={text.received}
+        isCumulative
+        action={async ({ quantity, reference }: Fields<"quantity" | "reference">) => {
+          const body = { quantity: Number(quantity), reference };
+          await call("POST", apiPath("/api/products/{id}/receipts", { id }), { body });
+          await stock.reload();
+        }}
+      >
+        <Amount name="quantity" label={text.bottles} isRequired />
+        <Field name="reference" label={text.reference} hint={text.referenceHint} required />
+      </Action>
+    ),
+    list: mayEdit && (
+      <Action
+        title={status === "PUBLISHED" ? text.listing.hideOrFeature : text.listing.changeStatus}
+        isMain={main === "list"}
+        button={text.save}
+        done={text.saved}
+        action={(fields: Fields<"status" | "featured">) =>
+          change({ status: fields.status as Wine["status"], featured: !!fields.featured })
+        }
+      >
+        {(["PUBLISHED", "DRAFT", "ARCHIVED"] as const).map((it) => (
+          <label class="check">
+            <input type="radio" name="status" value={it} defaultChecked={it === status} />
+            <span>
+              <b>{text.listing.statuses[it]}</b>
+              <br />
+              {text.listing.meanings[it]}
+            </span>
+          </label>
+        ))}
+        <label class="check">
+          <input type="checkbox" name="featured" defaultChecked={featured} />
+          <span>{text.listing.changes.feature}</span>
+        </label>
+      </Action>
+    ),
+  };
   return (
-    <Page title={title}>
-      <div class="board">
-        <header class="row">
-          <h1 class="name">{title}</h1>
-          <WineStatus of={wine.data} />
-
-          <a class="push" href={`/products/${id}`}>
-            {text.asCustomersSee}
-          </a>
-          {mayCall("POST /api/products") && (
-            <a class="button" href={`${paths.newWine}?copy=${id}`}>
-              {text.nextVintage}
-            </a>
-          )}
-          {mayCall("DELETE /api/products/{id}") && (
-            <DeleteButton name={title} path={path} detail={text.undo.wine} list={paths.stock} />
-          )}
-        </header>
-        <Outcome />
-        <div class="actions">
-          {mayCall("PATCH /api/products/{id}") && (
+    <Board
+      title={title}
+      aside={<WineStatus of={wine.data} />}
+      action={
+        <>
+          <Fragment key={main}>{actions[main]}</Fragment>
+          <MoreActions>
+            {main !== "edit" && actions.edit}
+            {main !== "receive" && actions.receive}
+            <CounterSale wine={wine.data} reload={stock.reload} />
             <Action
-              title={text.editWine}
-              isMain={status !== "DRAFT"}
-              isWide
-              button={text.save}
+              title={text.correct}
+              button={text.correctNow}
               done={text.saved}
-              action={async (fields) => {
-                await call("PATCH", path, { body: changesOf(fields) });
-                await wine.reload();
+              isCumulative
+              action={async ({ quantity, reason }: Fields<"quantity" | "reason">) => {
+                const body = { quantity: Number(quantity), reason };
+                await postOnce(apiPath("/api/products/{id}/corrections", { id }), body);
+                await stock.reload();
               }}
             >
-              <WineFields wine={wine.data} terms={terms} />
+              <Field
+                name="quantity"
+                type="number"
+                label={text.bottles}
+                hint={text.correctHint}
+                required
+              />
+              <Field name="reason" label={text.reason} maxLength={500} required />
             </Action>
-          )}
-          {may("events") && status !== "ARCHIVED" && (
-            <a class="button" href={`${paths.newEvent}?wine=${id}`}>
-              {text.planEvent}
-            </a>
-          )}
-          <Action
-            title={text.receive}
-            isMain={!mayCall("PATCH /api/products/{id}")}
-            button={text.receiveNow}
-            done={text.received}
-            isCumulative
-            action={async ({ quantity, reference }: Fields<"quantity" | "reference">) => {
-              const body = { quantity: Number(quantity), reference };
-              await call("POST", apiPath("/api/products/{id}/receipts", { id }), { body });
-              await stock.reload();
-            }}
-          >
-            <Amount name="quantity" label={text.bottles} isRequired />
-            <Field name="reference" label={text.reference} hint={text.referenceHint} required />
-          </Action>
-          <CounterSale wine={wine.data} reload={stock.reload} />
-          <Action
-            title={text.correct}
-            button={text.correctNow}
-            done={text.saved}
-            isCumulative
-            action={async ({ quantity, reason }: Fields<"quantity" | "reason">) => {
-              const body = { quantity: Number(quantity), reason };
-              await postOnce(apiPath("/api/products/{id}/corrections", { id }), body);
-              await stock.reload();
-            }}
-          >
-            <Field
-              name="quantity"
-              type="number"
-              label={text.bottles}
-              hint={text.correctHint}
-              required
-            />
-            <Field name="reason" label={text.reason} maxLength={500} required />
-          </Action>
-          {mayCall("PATCH /api/products/{id}") && (
-            <>
+
+            {may("events") && status !== "ARCHIVED" && (
+              <a class="button" href={`${paths.newEvent}?wine=${id}`}>
+                {text.planEvent}
+              </a>
+            )}
+            {mayCall("POST /api/products") && (
+              <a class="button" href={`${paths.newWine}?copy=${id}`}>
+                {text.nextVintage}
+              </a>
+            )}
+            {main !== "list" && actions.list}
+            {mayEdit && status === "PUBLISHED" && (
               <Action
-                title={
-                  status === "PUBLISHED" ? text.listing.hideOrFeature : text.listing.changeStatus
-                }
-                isMain={status === "DRAFT"}
-                button={text.save}
-                done={text.saved}
-                action={(fields: Fields<"status" | "featured">) =>
-                  change({ status: fields.status as Wine["status"], featured: !!fields.featured })
-                }
+                title={forSale ? text.endSale : text.sellAgain}
+                button={forSale ? text.endSale : text.sellAgain}
+                isDangerous={forSale}
+                action={() => change({ forSale: !forSale })}
               >
-                {(["PUBLISHED", "DRAFT", "ARCHIVED"] as const).map((it) => (
-                  <label class="check">
-                    <input type="radio" name="status" value={it} defaultChecked={it === status} />
-                    <span>
-                      <b>{text.listing.statuses[it]}</b>
-                      <br />
-                      {text.listing.meanings[it]}
-                    </span>
-                  </label>
-                ))}
-                <label class="check">
-                  <input type="checkbox" name="featured" defaultChecked={featured} />
-                  <span>{text.listing.changes.feature}</span>
-                </label>
+                <p>{text.endSaleDetail}</p>
               </Action>
-              {status === "PUBLISHED" && (
-                <Action
-                  title={forSale ? text.endSale : text.sellAgain}
-                  button={forSale ? text.endSale : text.sellAgain}
-                  isDangerous={forSale}
-                  action={() => change({ forSale: !forSale })}
-                >
-                  <p>{text.endSaleDetail}</p>
-                </Action>
-              )}
-              {wine.data.priceBefore && (
-                <Action
-                  title={text.hideCut}
-                  button={text.hideCutNow}
-                  action={async () => {
-                    await call("PATCH", path, { body: { priceBefore: null } });
-                    await wine.reload();
-                  }}
-                >
-                  <p>{text.cutShown({ before: money(wine.data.priceBefore) })}</p>
-                </Action>
-              )}
-            </>
-          )}
+            )}
+            {mayEdit && wine.data.priceBefore && (
+              <Action
+                title={text.hideCut}
+                button={text.hideCutNow}
+                action={async () => {
+                  await call("PATCH", path, { body: { priceBefore: null } });
+                  await wine.reload();
+                }}
+              >
+                <p>{text.cutShown({ before: money(wine.data.priceBefore) })}</p>
+              </Action>
+            )}
+
+            {mayCall("DELETE /api/products/{id}") && (
+              <DeleteButton name={title} path={path} detail={text.undo.wine} list={paths.stock} />
+            )}
+          </MoreActions>
+        </>
+      }
+    >
+      {status !== "PUBLISHED" && <p class="soft">{text.listing.meanings[status]}</p>}
+      {openOrders.length > 0 && (
+        <div class="notice" role="status">
+          {text.openOrders}{" "}
+          <ul class="row">
+            {openOrders.map((order) => (
+              <li>
+                <OrderLink id={order} />
+              </li>
+            ))}
+          </ul>
         </div>
-        {status !== "PUBLISHED" && <p class="soft">{text.listing.meanings[status]}</p>}
-        {openOrders.length > 0 && (
-          <div class="notice" role="status">
-            {text.openOrders}{" "}
-            <ul class="row">
-              {openOrders.map((order) => (
-                <li>
-                  <OrderLink id={order} />
-                </li>
-              ))}
-            </ul>
-          </div>
+      )}
+      <CaseNotice of={wine.data} />
+      <Details of={wine.data} />
+      {stock.data && <StockBar stock={stock.data} />}
+      <Rows
+        title={text.ledger}
+        span={mayEdit ? 7 : 12}
+        path={apiPath("/api/products/{id}/movements", { id, size: 25 })}
+        idOf={(movement) => String(movement.id)}
+        columns={[
+          { title: text.what, cell: ({ kind }) => text.movements[kind] ?? kind },
+          {
+            title: text.bottles,
+            cell: ({ quantity }) => (quantity > 0 ? `+${number(quantity)}` : number(quantity)),
+            isAmount: true,
+          },
+          { title: text.reference, cell: causeOf },
+          { title: text.counter.recordedBy, cell: ({ recordedBy }) => recordedBy },
+          { title: text.since, cell: ({ at }) => <Since at={at} />, isAmount: true },
+        ]}
+        none={text.noMovements}
+        isPaged
+      />
+      {mayCall("POST /api/products/{id}/photos") && (
+        <WinePhoto wine={wine.data} reload={wine.reload} />
+      )}
+      <Replenishments of={id} span={12} />
+    </Board>
+  );
+}
+
+function Details({ of: wine }: { of: Wine }) {
+  const { facts } = messages.wine;
+  const { country, region, grapes } = termsOf(wine);
+  return (
+    <Section
+      title={text.wineDetails}
+      span={5}
+      aside={<a href={`/products/${wine.id}`}>{text.asCustomersSee}</a>}
+    >
+      <dl class="facts wrapped">
+        <Fact name={text.price}>
+          {wine.priceBefore && <s class="soft">{money(wine.priceBefore)}</s>}{" "}
+          <b>{money(wine.price)}</b>
+        </Fact>
+        <Fact name={text.sku}>{wine.sku ? <code>{wine.sku}</code> : "–"}</Fact>
+        {wine.barcode && (
+          <Fact name={text.barcode}>
+            <code>{wine.barcode}</code>
+          </Fact>
         )}
-        <CaseNotice of={wine.data} />
-        {stock.data && <StockBar stock={stock.data} />}
-        <Rows
-          title={text.ledger}
-          span={mayCall("PATCH /api/products/{id}") ? 7 : 12}
-          path={apiPath("/api/products/{id}/movements", { id, size: 25 })}
-          idOf={(movement) => String(movement.id)}
-          columns={[
-            { title: text.what, cell: ({ kind }) => text.movements[kind] ?? kind },
-            {
-              title: text.bottles,
-              cell: ({ quantity }) => (quantity > 0 ? `+${number(quantity)}` : number(quantity)),
-              isAmount: true,
-            },
-            { title: text.reference, cell: causeOf },
-            { title: text.counter.recordedBy, cell: ({ recordedBy }) => recordedBy },
-            { title: text.since, cell: ({ at }) => <Since at={at} />, isAmount: true },
-          ]}
-          none={text.noMovements}
-          isPaged
-        />
-        {mayCall("POST /api/products/{id}/photos") && (
-          <WinePhoto wine={wine.data} reload={wine.reload} />
-        )}
-        <Replenishments of={id} span={12} />
-      </div>
-    </Page>
+        <Fact name={facts.size}>{sizeOf(wine)}</Fact>
+        <Fact name={facts.type}>{messages.types[wine.type]}</Fact>
+        <Fact name={facts.from}>{region ? `${country}, ${region}` : country}</Fact>
+        {grapes.length > 0 && <Fact name={facts.grapes}>{grapes.join(", ")}</Fact>}
+      </dl>
+    </Section>
   );
 }
 
@@ -235,6 +271,7 @@ function StockBar({ stock }: { stock: Stock }) {
   return (
     <Section
       title={text.onHand({ units: stock.onHand })}
+      span={7}
       aside={
         <ul class="legend">
           {parts.map(([label, value, colour]) => (

@@ -2,10 +2,11 @@ import { apiPath } from "../../common/apiPath";
 import { messages } from "../../messages";
 import { orderTexts } from "../../messages/later";
 import type { Order } from "../../common/api";
-import { boughtLinesOf, isNothingKept } from "../../common/bought";
+import { boughtLinesOf } from "../../common/bought";
 import { useSecondsLeft } from "../../common/Countdown";
-import { day, duration, money } from "../../common/format";
+import { day, duration } from "../../common/format";
 import { useChanges } from "../../common/live";
+import { OrderTotal } from "../../common/OrderTotal";
 import { Label } from "../../common/pictures";
 import { useLoaded } from "../../common/useLoaded";
 import { AccountPage } from "../account/AccountPage";
@@ -64,7 +65,9 @@ function Row({ order }: { order: Order }) {
             `, ${orderTexts.order.unitsRefunded({ units: messages.bottles({ count: refunded }) })}`}
         </p>
       </div>
-      <span>{order.total > 0 && !isNothingKept(order) && money(order.total)}</span>
+      <span>
+        <OrderTotal of={order} />
+      </span>
       <div class="row">
         <Badge order={order} />
         {order.lines.length > 0 && ["DELIVERED", "COLLECTED"].includes(order.status) && (

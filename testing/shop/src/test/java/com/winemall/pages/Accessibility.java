@@ -92,6 +92,37 @@ final class Accessibility {
             }\
             """;
 
+    /// The groups of more than two buttons. The entries of a closed menu are not visible.
+    private static final String CROWDED_BUTTONS =
+            """
+            () => [...document.querySelectorAll(".board > header, .actions")]
+              .map((group) => [...group.querySelectorAll(".button")]
+                .filter((it) => it.checkVisibility())
+                .map((it) => it.textContent))
+              .filter((buttons) => buttons.length > 2)\
+            """;
+
+    /// The tables that have to be scrolled sideways, and the cells that are so narrow that their
+    /// text takes many short lines.
+    private static final String CRAMPED_TABLES =
+            """
+            () => {
+              const shown = (selector) =>
+                [...document.querySelectorAll(selector)].filter((it) => it.checkVisibility());
+              const isCramped = (cell) => {
+                const range = new Range();
+                range.selectNodeContents(cell);
+                const { width, height } = range.getBoundingClientRect();
+                const em = parseFloat(getComputedStyle(cell).fontSize);
+                return cell.clientWidth < 10 * em && width > 0 && height > 5 * em;
+              };
+              return [
+                ...shown(":has(> table)").filter((it) => it.scrollWidth > it.clientWidth + 1),
+                ...shown("tbody > tr > *").filter(isCramped),
+              ].map((it) => it.outerHTML.slice(0, 120)).slice(0, 5);
+            }\
+            """;
+
     private Accessibility() {}
 
     /// @param page of a member who is logged in
@@ -120,6 +151,11 @@ final class Accessibility {
                 if (main.size() > 1) {
                     faults.put(path + " has several main actions", main);
                 }
+                var hidden = Console.mainAction(page).and(Console.moreActions(page));
+                if (hidden.count() > 0) {
+                    faults.put(path + " has its main action in a menu", hidden.allTextContents());
+                }
+                note(page, CROWDED_BUTTONS, path + " needs a menu for its buttons", faults);
                 var folded = page.locator("details:has(form) > summary").allTextContents();
                 if (!folded.isEmpty()) {
                     faults.put(path + " folds actions away", folded);
@@ -136,6 +172,9 @@ final class Accessibility {
                 faults.put(path + " is too wide for a phone", page.evaluate(TOO_WIDE));
             }
             noteOverlaps(page, path + " on a phone", faults);
+            if (path.startsWith("/console")) {
+                note(page, CRAMPED_TABLES, path + " has tables that do not fit a phone", faults);
+            }
             page.setViewportSize(COMMON_PHONE_WIDTH, 640);
             setTextSize(browser, 2 * TEXT_PIXELS);
             width = page.evaluate("document.documentElement.scrollWidth");
@@ -153,9 +192,14 @@ final class Accessibility {
     }
 
     private static void noteOverlaps(Page page, String where, Map<String, Object> faults) {
-        var overlaps = overlaps(page);
-        if (!overlaps.isEmpty()) {
-            faults.put(where + " has overlapping texts", overlaps);
+        note(page, OVERLAPS, where + " has overlapping texts", faults);
+    }
+
+    /// @param script returns a list of what is wrong
+    private static void note(Page page, String script, String fault, Map<String, Object> faults) {
+        var found = (List<?>) page.evaluate(script);
+        if (!found.isEmpty()) {
+            faults.put(fault, found);
         }
     }
 

@@ -210,7 +210,7 @@ class AllocationPagesIT extends ShoppingTest {
 
         openAsAdministrator(console);
 
-        button("Delete").click();
+        action(page, "Delete").click();
         assertThat(page.getByText("are told that it is withdrawn")).isVisible();
         page.locator("dialog[open] .danger").click();
 
@@ -226,13 +226,13 @@ class AllocationPagesIT extends ShoppingTest {
         var order = buyer.orderOf(buyer.enter(allocation)).awaitStatus("NOTPAYED");
         openAsAdministrator(console);
 
-        button("Cancel the sale").click();
+        action(page, "Cancel the sale").click();
         assertThat(heading("Cancel the allocation?")).isVisible();
         page.getByLabel("Your message to the customers").fill("Corked.");
         page.locator("dialog[open] .danger").click();
 
         assertThat(page.getByText("1 order cancelled, 2 customers told.")).isVisible();
-        assertThat(button("Cancel the sale")).isHidden();
+        assertThat(Console.moreActions(page).getByText("Cancel the sale")).hasCount(0);
         order.awaitStatus("CANCELLED");
 
         logIn(customer.login());

@@ -2,11 +2,12 @@ package com.winemall.pages;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.WaitForSelectorState;
 
 /// Finds the parts that the pages of the console share.
 final class Console {
 
-    /// A script that shows all folded texts and the forms of all actions, one below the other.
+    /// A script that shows all folded texts, and the forms of all actions one below the other.
     static final String SHOW_ALL =
             """
             document.querySelectorAll("details, .action > dialog").forEach((it) => {
@@ -25,9 +26,24 @@ final class Console {
         return page.locator("nav.tabs a:text-is('%s')".formatted(name));
     }
 
-    /// Returns the button that opens the dialog of an action.
+    /// Returns the button or the link of an action. If it is in a menu, that menu is opened.
     static Locator action(Page page, String title) {
-        return page.locator(".action > button").getByText(title);
+        return revealed(
+                page.locator(".action > button, .more-actions > div > .button").getByText(title));
+    }
+
+    /// Waits for a button, and opens its menu if that hides it.
+    static Locator revealed(Locator button) {
+        button.waitFor(new Locator.WaitForOptions().setState(WaitForSelectorState.ATTACHED));
+        if (button.isHidden()) {
+            button.locator("xpath=ancestor::*[@class='more-actions']/button").click();
+        }
+        return button;
+    }
+
+    /// Returns the entries of the page's menus of further actions, whether they are open or not.
+    static Locator moreActions(Page page) {
+        return page.locator(".more-actions > div .button:not(dialog *)");
     }
 
     /// Opens the dialog of an action, and returns its form.

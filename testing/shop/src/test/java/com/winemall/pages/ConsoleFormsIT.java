@@ -112,7 +112,7 @@ class ConsoleFormsIT extends ConsoleTest {
         var wine = merchant.addWine(1, Map.of("nameKo", "메를", "vintage", 2020));
         open("/console/stock/" + wine.id());
 
-        link("Next vintage").click();
+        action(page, "Next vintage").click();
         page.getByLabel("Bottles on hand").fill("6");
         page.getByLabel("Publish it at once").uncheck();
         button("Add wine").click();
@@ -569,7 +569,7 @@ class ConsoleFormsIT extends ConsoleTest {
     }
 
     private void delete() {
-        button("Delete").click();
+        action(page, "Delete").click();
         page.locator("dialog[open] button.danger").click();
     }
 

@@ -328,12 +328,12 @@ class ConsoleIT extends ConsoleTest {
         var added = awaitAddedWine();
         assertThat(added.get("type").asString()).isEqualTo("WHITE");
         assertThat(added.get("nonVintage").asBoolean()).isTrue();
-        keys.enter(button("Delete"));
+        keys.choose("Delete");
         keys.enter(dialog().locator("button.danger"));
         assertThat(page.locator("main .notice")).containsText("was deleted");
 
         keys.enter(page.locator("main a[href$='%s']".formatted(wine.id())));
-        keys.enter(action(page, "Receive bottles"));
+        keys.choose("Receive bottles");
         keys.type(dialog().getByLabel("Bottles"), "60");
         keys.type(dialog().getByLabel("Reference"), "delivery note 7");
         keys.send();
@@ -343,7 +343,7 @@ class ConsoleIT extends ConsoleTest {
         keys.enter(tab(page, "Packing"));
         assertThat(page.locator("h1")).hasText("Packing");
         keys.enter(link(numberOf(paid)));
-        keys.enter(action(page, "Refund"));
+        keys.choose("Refund");
         keys.press(page.getByLabel("Bottles of " + titleOf(wine)), "ArrowUp");
         keys.press(dialog().getByLabel("Put the bottles back on sale"), "Space");
         keys.type(dialog().getByLabel("Reason"), "broken");
@@ -798,20 +798,20 @@ class ConsoleIT extends ConsoleTest {
         field("Opens").fill(typed(start));
         button("Plan release").click();
         var release = awaitPlannedSale();
-        page.getByText("Change the release").click();
+        action(page, "Change the release").click();
         field("Bottles").fill("48");
         button("Save").click();
         assertThat(page.locator("main").getByText("Saved.")).isVisible();
 
-        button("Open now").click();
+        action(page, "Open now").click();
         assertThat(page.getByText("Set aside, not paid yet")).isVisible();
-        button("Pause").click();
+        action(page, "Pause").click();
         confirm();
         button("Resume").click();
-        button("Close").click();
+        action(page, "Close").click();
         confirm();
 
-        assertThat(button("Close")).isHidden();
+        assertThat(Console.moreActions(page).getByText("Close")).hasCount(0);
         assertThat(release.get("startsAt").asString()).isEqualTo(start.toString());
         var path = "/api/events/" + release.get("id").asString();
         assertThat(sentChanges().stream().skip(1).distinct())
@@ -836,7 +836,7 @@ class ConsoleIT extends ConsoleTest {
                 Map.of("Delivered", "6", "Reference", "pallet"));
         assertThat(page.getByText("The bottles are in stock.")).isVisible();
         open("/console/events/" + release.id());
-        page.getByText("Change the release").click();
+        action(page, "Change the release").click();
         page.getByLabel("Time to pay after waiting").selectOption("PT30M");
         field("Bottles").fill("72");
         button("Save").click();
@@ -855,7 +855,7 @@ class ConsoleIT extends ConsoleTest {
         customers.getLast().enter(release).expect(202);
         openAsAdministrator("/console/events/" + release.id());
 
-        button("Cancel the sale").click();
+        action(page, "Cancel the sale").click();
         dialog().getByLabel("Your message to the customers").fill("Corked.");
         confirm();
 
@@ -1017,7 +1017,7 @@ class ConsoleIT extends ConsoleTest {
     /// Opens a form by its title, fills it in and sends it.
     private void sendForm(String title, String button, Map<String, String> fields) {
         if (button(button).isHidden()) {
-            page.getByText(title, exactly()).first().click();
+            Console.revealed(page.getByText(title, exactly()).first()).click();
         }
         var form = page.locator("form").filter(new Locator.FilterOptions().setHas(button(button)));
         fields.forEach((label, value) ->

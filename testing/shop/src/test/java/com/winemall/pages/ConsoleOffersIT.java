@@ -1,6 +1,7 @@
 package com.winemall.pages;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static com.winemall.pages.Console.action;
 import static com.winemall.pages.Console.openAction;
 import static com.winemall.shop.Shop.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -89,7 +90,7 @@ class ConsoleOffersIT extends ConsoleTest {
         assertThat(merchant.read(release.path()).get("items").findValuesAsString("quantity"))
                 .containsExactly("6", "6", "29");
 
-        button("Cancel this wine").click();
+        action(page, "Cancel this wine").click();
         dialog().locator("[name=message]").fill("Corked.");
         confirm();
         assertThat(

@@ -1,6 +1,7 @@
 package com.winemall.pages;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static com.winemall.pages.Console.action;
 import static com.winemall.shop.Shop.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -101,12 +102,12 @@ class CustomerPagesIT extends ConsoleTest {
         openAs("SUPPORT", "/console/customers/" + customer.id());
         var notice = page.getByText(STAFF_NAME + " blocked this account");
 
-        button("Block the account").click();
+        action(page, "Block the account").click();
         page.getByLabel("Why is it blocked?").fill("Resells wine");
         confirm();
         assertThat(notice).containsText("Resells wine");
         assertThat(statusOfLogin(customer.login())).isEqualTo(403);
-        button("Unblock the account").click();
+        action(page, "Unblock the account").click();
         confirm();
 
         assertThat(notice).isHidden();

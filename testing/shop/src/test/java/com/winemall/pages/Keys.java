@@ -65,6 +65,12 @@ final class Keys {
         press(control, "Enter");
     }
 
+    /// Opens the page's menu of further actions, and chooses one of them.
+    void choose(String action) {
+        enter(page.locator(".board > header .more-actions > button"));
+        enter(Console.moreActions(page).getByText(action));
+    }
+
     void press(Locator control, String key) {
         tabTo(control);
         page.keyboard().press(key);

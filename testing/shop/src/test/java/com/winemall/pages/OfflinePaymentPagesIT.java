@@ -111,7 +111,7 @@ class OfflinePaymentPagesIT extends ShoppingTest {
         open("/console" + pageOf(order));
 
         assertThat(page.getByText("This is your own order.")).isVisible();
-        assertThat(button("Record a payment")).hasCount(0);
+        assertThat(page.locator("main .action")).hasCount(0);
     }
 
     @Test
