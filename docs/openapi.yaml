@@ -66,11 +66,11 @@ paths:
   /api/addresses/quotes:
     post:
       description: |-
-        Give either the `bottles` and `subtotal` of a cart, in which a case counts as its bottles, or the `orderId` of an own unpaid order. The answer is `FULFILMENT_NOT_POSSIBLE` if the shop does not deliver.
+        Give either the `bottles` and `subtotal` of a cart, in which a case counts as its bottles, or the `orderId` of an own unpaid order, which needs a token. The answer is `FULFILMENT_NOT_POSSIBLE` if the shop does not deliver.
 
-        **Roles:** `CUSTOMER`.
+        **Roles:** none; the call needs no token.
 
-        **Problem codes:** 404 `ORDER_NOT_FOUND`; 409 `COUNTRY_NOT_SERVED`, `FULFILMENT_NOT_POSSIBLE`.
+        **Problem codes:** 401 `UNAUTHENTICATED`; 404 `ORDER_NOT_FOUND`; 409 `COUNTRY_NOT_SERVED`, `FULFILMENT_NOT_POSSIBLE`.
       operationId: addressQuote
       requestBody:
         content:
@@ -87,21 +87,21 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      security: []
       summary: Get the cost of delivery to a place
       tags:
       - Address
       x-problem-codes:
+      - 401 UNAUTHENTICATED
       - 404 ORDER_NOT_FOUND
       - 409 COUNTRY_NOT_SERVED
       - 409 FULFILMENT_NOT_POSSIBLE
-      x-roles:
-      - CUSTOMER
   /api/addresses/rules:
     get:
       description: |-
-        Countries are given as ISO codes. An address in a country that is not among `countries`, or with a postal code that has no zone, gets `COUNTRY_NOT_SERVED` wherever it is given.
+        Countries are given as ISO codes. An address in a country that is not among `countries`, or with a postal code that has no zone, gets `COUNTRY_NOT_SERVED` wherever it is given. Only members can search for addresses, so a visitor gets no `searchIn`.
 
-        **Roles:** `CUSTOMER`.
+        **Roles:** none; the call needs no token.
       operationId: addressRules
       responses:
         "200":
@@ -112,11 +112,10 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
+      security: []
       summary: Get the countries that the shop sends to
       tags:
       - Address
-      x-roles:
-      - CUSTOMER
   /api/addresses/searches:
     post:
       description: |-
@@ -1294,6 +1293,26 @@ paths:
       x-roles:
       - CELLAR
       - ADMIN
+  /api/checkout:
+    get:
+      description: |-
+        A checkout shows these before an order or even an account exists. `stores` are those that take orders. `ways` are the payment methods for an order outside a sale, with the time to pay in each. A visitor gets those that the shop offers to all customers, and a member also those of the member's groups.
+
+        **Roles:** none; the call needs no token.
+      operationId: orderWaysCheckoutOptions
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/CheckoutOptions"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      security: []
+      summary: Get the stores and the payment methods for a new order
+      tags:
+      - OrderWays
   /api/closure:
     delete:
       description: |-
@@ -15152,6 +15171,20 @@ components:
       - missingParticulars
       - settings
       - withdrawalDaysMin
+    CheckoutOptions:
+      type: object
+      properties:
+        stores:
+          type: array
+          items:
+            $ref: "#/components/schemas/Store"
+        ways:
+          type: array
+          items:
+            $ref: "#/components/schemas/OrderWay"
+      required:
+      - stores
+      - ways
     Choice:
       type: object
       properties:

@@ -20,7 +20,7 @@ test("the browser suggests passkeys again after the member has cancelled the but
   localStorage.setItem("passkey", "used");
   vi.stubGlobal("PublicKeyCredential", { isConditionalMediationAvailable: async () => true });
   askForPasskey.mockRejectedValue(new Refused({ status: 0, code: "PASSKEY_NOT_USED" }));
-  await act(() => render(<PasskeyButton />, document.body));
+  await act(() => render(<PasskeyButton then={null} />, document.body));
 
   document.querySelector("button")!.click();
 

@@ -9,7 +9,7 @@ import { CheckedField } from "./CheckedField";
 import { Failure } from "./Failure";
 import { Field } from "./Field";
 import { language } from "./language";
-import { call } from "./session";
+import { call, isLoggedIn } from "./session";
 import { shop } from "./shop";
 import { useAction } from "./useAction";
 import { useLoaded } from "./useLoaded";
@@ -29,6 +29,8 @@ type Props = {
   isForStaff?: boolean;
   /** Whether the country cannot be changed. Only staff may change the country of a paid order. */
   isCountryFixed?: boolean;
+  /** The name with which a new address starts. */
+  recipient?: string | undefined;
   /** Renders something below the fields once they name a place. */
   forPlace?: ((place: Place) => ComponentChildren) | undefined;
 };
@@ -37,15 +39,17 @@ type Props = {
  * The fields for an address and for the note to the courier. They start with the customer's last
  * address.
  */
-export function AddressFields({ present, isForStaff, isCountryFixed, forPlace }: Props) {
-  const loaded = useLoaded(isForStaff ? undefined : "/api/addresses");
+export function AddressFields({ present, isForStaff, isCountryFixed, recipient, forPlace }: Props) {
+  // A visitor who creates an account in the checkout has no earlier addresses to wait for.
+  const [hasEarlier] = useState(!isForStaff && isLoggedIn());
+  const loaded = useLoaded(hasEarlier ? "/api/addresses" : undefined);
   const rules = useLoaded("/api/addresses/rules");
   const [choice, choose] = useState<string>();
   const { problem, run } = useAction();
   const id = useId();
   // The fields wait for their defaults, because filling them in later would overwrite what was
   // typed. If a request is refused, they start empty.
-  if (!(rules.data ?? rules.problem) || !(isForStaff || (loaded.data ?? loaded.problem))) {
+  if (!(rules.data ?? rules.problem) || (hasEarlier && !(loaded.data ?? loaded.problem))) {
     return <progress aria-label={text.loading} />;
   }
 
@@ -91,6 +95,7 @@ export function AddressFields({ present, isForStaff, isCountryFixed, forPlace }:
         key={JSON.stringify([chosen, chosen === PRESENT ? present : used])}
         known={(chosen === PRESENT ? present : used) ?? {}}
         rules={rules.data && { ...rules.data, countries }}
+        recipient={recipient}
         forPlace={forPlace}
         onInput={() => choose(chosen)}
       />
@@ -98,13 +103,13 @@ export function AddressFields({ present, isForStaff, isCountryFixed, forPlace }:
   );
 }
 
-type FieldsProps = Pick<Props, "forPlace"> & {
+type FieldsProps = Pick<Props, "recipient" | "forPlace"> & {
   known: Known;
   rules: Api["AddressRules"] | undefined;
   onInput: () => void;
 };
 
-function Fields({ known: { address, note }, rules, onInput, forPlace }: FieldsProps) {
+function Fields({ known: { address, note }, rules, recipient, onInput, forPlace }: FieldsProps) {
   const [country, setCountry] = useState(
     address?.country ??
       (!rules || rules.countries.includes(shop.country) ? shop.country : rules.countries[0]!),
@@ -137,7 +142,7 @@ function Fields({ known: { address, note }, rules, onInput, forPlace }: FieldsPr
         name="recipient"
         autocomplete="name"
         maxLength={100}
-        defaultValue={address?.recipient}
+        defaultValue={address?.recipient ?? recipient}
         required
       />
       <CheckedField

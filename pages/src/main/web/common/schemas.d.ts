@@ -101,6 +101,9 @@ export interface paths {
     "/api/carriers": {
         get: operations["fulfilmentCarriers"];
     };
+    "/api/checkout": {
+        get: operations["orderWaysCheckoutOptions"];
+    };
     "/api/closure": {
         get: operations["closureFind"];
         put: operations["closureSet"];
@@ -1327,6 +1330,10 @@ export interface components {
             settings: components["schemas"]["ShopSettings"];
             trialOrder?: components["schemas"]["TrialOrder"];
             withdrawalDaysMin: number;
+        };
+        CheckoutOptions: {
+            stores: components["schemas"]["Store"][];
+            ways: components["schemas"]["OrderWay"][];
         };
         Choice: {
             en: string;
@@ -4510,6 +4517,16 @@ export interface operations {
             200: {
                 content: {
                     "application/json": string[];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    orderWaysCheckoutOptions: {
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["CheckoutOptions"];
                 };
             };
             default: components["responses"]["Problem"];

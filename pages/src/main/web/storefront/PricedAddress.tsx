@@ -1,3 +1,4 @@
+import type { ComponentProps } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { AddressFields } from "../common/AddressFields";
 import type { Api, Order } from "../common/api";
@@ -14,12 +15,17 @@ export type Goods = { subtotal: number; bottles: number } | Order;
 /** `onQuote` gets undefined while the price for the typed address is not known. */
 type Pricing = { goods: Goods; onQuote: (quote: Api["DeliveryQuote"] | undefined) => void };
 
+type Props = Pick<ComponentProps<typeof AddressFields>, "present" | "recipient"> & {
+  pricing: Pricing | undefined;
+};
+
 /** The milliseconds without a change after which the price is asked for. */
 const TYPING_PAUSE = 300;
 
 /** The fields of an address. With `pricing`, they also find out what the delivery there costs. */
-export const PricedAddress = ({ pricing }: { pricing: Pricing | undefined }) => (
+export const PricedAddress = ({ pricing, ...start }: Props) => (
   <AddressFields
+    {...start}
     forPlace={(place) => {
       if (!pricing) return null;
       const { goods, onQuote } = pricing;

@@ -47,5 +47,5 @@ export function useCouponChoice(subtotal: number) {
       </select>
     </div>
   );
-  return { coupon, field, own: coupons.data, usable, choose };
+  return { coupon, field, own: coupons.data, usable, choose, reload: coupons.reload };
 }

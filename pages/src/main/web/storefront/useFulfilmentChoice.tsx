@@ -1,30 +1,49 @@
 import type { Ref } from "preact";
 import { useState } from "preact/hooks";
 import { messages } from "../messages";
-import type { Address, Api, Fulfilment } from "../common/api";
+import type { Address, Api, Fulfilment, Store } from "../common/api";
 import { money } from "../common/format";
 import { localized } from "../common/language";
-import { isLoggedIn } from "../common/session";
 import { useLoaded } from "../common/useLoaded";
 import { PricedAddress, type Goods } from "./PricedAddress";
 import { costOfDelivery } from "./useDeliveryCost";
 
 const DELIVERY = "DELIVERY";
 
+/** What the checkout knows before it shows the fields. */
+type Start = {
+  stores: Store[] | undefined;
+  /** The choice of the customer's last order, which is proposed if the shop still offers it. */
+  last: Fulfilment | undefined;
+  /** An address that the customer has already typed for this order. */
+  typed: Fulfilment | undefined;
+  recipient: string | undefined;
+};
+
 /**
  * Returns the fields for choosing pick-up or delivery, and the cost of the delivery.
  *
  * @param isOpen false if the customer has already chosen, in which case there are no fields
  */
-export function useFulfilmentChoice(form: Ref<HTMLFormElement>, goods: Goods, isOpen = true) {
-  const stores = useLoaded(isOpen && isLoggedIn() ? "/api/stores" : undefined).data;
+export function useFulfilmentChoice(
+  form: Ref<HTMLFormElement>,
+  goods: Goods,
+  isOpen = true,
+  start?: Start,
+) {
+  const stores = useLoaded(isOpen && !start ? "/api/stores" : undefined).data ?? start?.stores;
   const offered = useLoaded(isOpen ? "/api/fulfilment" : undefined).data;
   const [choice, choose] = useState<string>();
   const [quote, onQuote] = useState<Api["DeliveryQuote"]>();
   if (!isOpen || !offered) return { deliveryCost: 0, fields: null };
 
   const text = messages.fulfilment;
-  const place = choice ?? stores?.[0]?.id ?? (offered.pickup ? undefined : DELIVERY);
+  const last = start?.typed ?? start?.last;
+  const lastPlace =
+    last?.address && offered.delivery
+      ? DELIVERY
+      : stores?.find(({ id }) => id === last?.storeId)?.id;
+  const place = choice ?? lastPlace ?? stores?.[0]?.id ?? (offered.pickup ? undefined : DELIVERY);
   // An order keeps the prices under which it was placed.
   const prices = ("conditions" in goods && goods.conditions) || offered;
   const freeFrom = quote ? quote.freeFrom : prices.deliveryFreeFrom;
@@ -56,7 +75,13 @@ export function useFulfilmentChoice(form: Ref<HTMLFormElement>, goods: Goods, is
               </p>
             )}
           </div>
-          {place === DELIVERY && <PricedAddress pricing={pricing} />}
+          {place === DELIVERY && (
+            <PricedAddress
+              pricing={pricing}
+              present={start?.typed?.address && start.typed}
+              recipient={start?.recipient}
+            />
+          )}
         </form>
       )}
       {pricing && !quote ? (

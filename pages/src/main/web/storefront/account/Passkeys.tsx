@@ -8,8 +8,8 @@ import { Failure } from "../../common/Failure";
 import { Field, type Fields } from "../../common/Field";
 import { date } from "../../common/format";
 import { enter, member, type Member } from "../../common/member";
-import { useQuery } from "../../common/router";
 import { Code } from "../../common/SecondFactor";
+import { useQuery } from "../../common/router";
 import { call, isRefusal } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
@@ -24,8 +24,7 @@ const HISTORY = "passkey";
 const RENEW_AFTER_MILLIS = 5 * 60_000;
 
 /** Signs in with a passkey, by a button or by the browser's suggestion in the form. */
-export function PasskeyButton() {
-  const [query] = useQuery();
+export function PasskeyButton({ then }: { then: string | null }) {
   const { isBusy, problem, run } = useAction();
   const { inTurn, onceInTurn } = useTurn();
   const logIn = async (body: Api["PasskeyAssertion"]) => {
@@ -36,7 +35,7 @@ export function PasskeyButton() {
       },
     );
     localStorage.setItem(HISTORY, "used");
-    await inTurn(() => enter(query.get("then")));
+    await inTurn(() => enter(then));
   };
   const suggestAgain = (error: unknown): never => {
     suggestion.start();

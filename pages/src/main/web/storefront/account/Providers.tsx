@@ -6,13 +6,12 @@ import type { Api } from "../../common/api";
 import { Change } from "../../common/Change";
 import { Failure } from "../../common/Failure";
 import { translationOf } from "../../common/language";
-import { useQuery } from "../../common/router";
 import { call } from "../../common/session";
 import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
 import { CurrentPassword } from "../../common/CurrentPassword";
 
-type Provider = Api["LoginProvider"];
+export type Provider = Api["LoginProvider"];
 
 const LINKS = "/api/users/me/providers";
 
@@ -41,14 +40,19 @@ export function useProviders(): Provider[] | undefined {
 }
 
 /** The buttons that lead to the providers' pages. */
-export function ProviderButtons({ providers }: { providers: Provider[] }) {
-  const [query] = useQuery();
+export function ProviderButtons({
+  providers,
+  then,
+}: {
+  providers: Provider[];
+  then: string | null;
+}) {
   const { isBusy, problem, run } = useAction();
   if (providers.length === 0) return null;
 
   const begin = async ({ id }: Provider) => {
     const { url } = await call("POST", apiPath("/api/session/providers/{id}", { id }));
-    localStorage.setItem(THEN, query.get("then") ?? "/");
+    localStorage.setItem(THEN, then ?? "/");
     location.assign(url);
   };
   return (

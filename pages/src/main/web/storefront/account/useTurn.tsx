@@ -44,14 +44,19 @@ export function useTurn() {
    */
   const onceInTurn = <T,>(send: () => Promise<T>) => inTurn(send, isLimited);
 
-  async function logIn(credentials: Api["Credentials"], then: string | null) {
+  /** Logs in, and stays on the page. */
+  async function openSession(credentials: Api["Credentials"]) {
     const send = () => call("POST", "/api/session", { body: credentials });
     // A repeated code of a second factor may be spent or expired, and would count as a wrong one.
     await (credentials.code ? send() : inTurn(send));
+  }
+
+  async function logIn(credentials: Api["Credentials"], then: string | null) {
+    await openSession(credentials);
     await inTurn(() => enter(then));
   }
 
-  return { inTurn, onceInTurn, logIn };
+  return { inTurn, onceInTurn, openSession, logIn };
 }
 
 /** Tells the customer why a form takes long. Screen readers need the element before its text. */

@@ -1,23 +1,32 @@
-import { useEffect } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import { apiPath } from "../../common/apiPath";
 import { messages } from "../../messages";
 import { orderTexts } from "../../messages/later";
+import { ClosedNotice, holidays } from "../../common/closure";
 import { money } from "../../common/format";
 import { Page } from "../../common/Page";
-import { canPayOffline } from "../../common/shop";
 import { Label } from "../../common/pictures";
 import { useLoaded } from "../../common/useLoaded";
-import { BuyerRights } from "../BuyerRights";
-import { Checkout } from "../Checkout";
 import { Quantity } from "../Quantity";
 import { basket, changeQuantity, removeFromBasket, type BasketLine } from "./basket";
+import { Checkout } from "./Checkout";
 import { titleOf } from "../../common/wineTexts";
 import { PerLitre } from "../../common/Price";
 
-/** The basket. It reserves no stock, so there is no countdown. */
+/** The basket with its checkout. It reserves no stock, so there is no countdown. */
 export function BasketPage() {
   const lines = basket.use();
+  const isClosed = holidays.use()?.closed;
+  const [refusals, setRefusals] = useState(0);
   const text = orderTexts.basket;
+  // The new key after a refusal makes each line load its stock again.
+  const list = (
+    <ul class="lines" key={refusals}>
+      {lines.map((line) => (
+        <Line key={line.wine.id} line={line} />
+      ))}
+    </ul>
+  );
   return (
     <Page title={text.title} class="order basket">
       <h1>{text.title}</h1>
@@ -25,20 +34,15 @@ export function BasketPage() {
         <p>
           {text.empty} <a href="/">{orderTexts.orders.showWines}</a>
         </p>
-      ) : (
+      ) : isClosed ? (
         <>
-          <ul class="lines">
-            {lines.map((line) => (
-              <Line key={line.wine.id} line={line} />
-            ))}
-          </ul>
-          <section class="stack" aria-label={text.order}>
-            <p class="notice">{text.notReserved}</p>
-            <Checkout lines={lines} />
-            <p class="soft">{orderTexts.checkout.promise({ canPayOffline })}</p>
-            <BuyerRights isCheckout />
-          </section>
+          {list}
+          <ClosedNotice />
         </>
+      ) : (
+        <Checkout lines={lines} onRefused={() => setRefusals((count) => count + 1)}>
+          {list}
+        </Checkout>
       )}
     </Page>
   );

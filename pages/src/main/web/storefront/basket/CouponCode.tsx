@@ -4,8 +4,6 @@ import type { Coupon, PageOf } from "../../common/api";
 import { now } from "../../common/clock";
 import { Field, fieldsOf } from "../../common/Field";
 import { deadline, money } from "../../common/format";
-import { logInFirst } from "../../common/member";
-import { isLoggedIn } from "../../common/session";
 import type { CouponChoice } from "../useCouponChoice";
 
 const text = orderTexts.basket.coupon;
@@ -22,7 +20,6 @@ export function CouponCode({ coupon: chosen, own, usable, choose }: CouponChoice
   const find = (code: string | undefined) => own?.content.find((it) => plain(it.code) === code);
   const apply = (event: SubmitEvent) => {
     const code = plain(fieldsOf(event)["code"]!);
-    if (!isLoggedIn()) return logInFirst();
     setTyped(code);
     const coupon = find(code);
     if (coupon && usable.includes(coupon)) choose(coupon.code);
@@ -41,7 +38,7 @@ export function CouponCode({ coupon: chosen, own, usable, choose }: CouponChoice
         isWrong={isWrong}
         required
       />
-      <button class="button">{isLoggedIn() ? text.apply : text.signIn}</button>
+      <button class="button">{text.apply}</button>
       <p role="status" class={isWrong ? "notice warning" : "soft"}>
         {isWrong ? whyNot(coupon, own) : coupon && coupon === chosen && text.applied}
       </p>

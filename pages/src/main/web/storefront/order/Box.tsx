@@ -1,3 +1,4 @@
+import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { apiPath } from "../../common/apiPath";
 import { placeIn } from "../../common/address";
@@ -15,6 +16,41 @@ const text = delivery.box;
 const canTakeMore = ({ id, status, fulfilment, packedAt, hold, replaces, boxId = id }: Order) =>
   status === "PREPARING" && fulfilment?.address && !packedAt && !hold && !replaces && boxId === id;
 
+export const addToBox = ({ id }: Order, firstId: string) =>
+  call("PUT", apiPath("/api/orders/{id}/box", { id }), { body: { orderId: firstId } });
+
+/** Loads the customer's orders to which another one can be added. */
+function useOpenBoxes(isNeeded: boolean) {
+  const { data } = useLoaded(
+    isNeeded ? apiPath("/api/orders", { status: "PREPARING" }) : undefined,
+  );
+  const [full, setFull] = useState<string[]>([]);
+  return {
+    open: data?.content.filter((it) => canTakeMore(it) && !full.includes(it.id)),
+    onFull: ({ id }: Order) => setFull((ids) => [...ids, id]),
+  };
+}
+
+/** Returns the id of the order to which the checkout adds the new one, and the fields to choose it. */
+export function useBoxChoice(isPossible: boolean) {
+  const { open, onFull } = useOpenBoxes(isPossible);
+  const [picked, pick] = useState<string>();
+  const offered = (isPossible && open) || [];
+  const fields = offered.map((first) => (
+    <Offer key={first.id} first={first} onFull={onFull}>
+      <label class="check">
+        <input
+          type="checkbox"
+          checked={first.id === picked}
+          onChange={() => pick(first.id === picked ? undefined : first.id)}
+        />
+        <span>{text.add({ order: numberOf(first) })}</span>
+      </label>
+    </Offer>
+  ));
+  return { chosen: offered.find(({ id }) => id === picked)?.id, fields };
+}
+
 /**
  * Offers to add an unpaid order to a paid one that is not packed yet.
  *
@@ -23,19 +59,9 @@ const canTakeMore = ({ id, status, fulfilment, packedAt, hold, replaces, boxId =
  */
 export function AddToBox({ order, reload, isFolded }: OrderProps & { isFolded: boolean }) {
   const [isAsked, setAsked] = useState(false);
-  const { data } = useLoaded(
-    isAsked || !isFolded ? apiPath("/api/orders", { status: "PREPARING" }) : undefined,
-  );
+  const { open, onFull } = useOpenBoxes(isAsked || !isFolded);
   const { isBusy, problem, run } = useAction();
-  const [full, setFull] = useState<string[]>([]);
-  const open = data?.content.filter((it) => canTakeMore(it) && !full.includes(it.id));
-  const add = ({ id }: Order) =>
-    run(async () => {
-      await call("PUT", apiPath("/api/orders/{id}/box", { id: order.id }), {
-        body: { orderId: id },
-      });
-      await reload();
-    });
+  const add = ({ id }: Order) => run(() => addToBox(order, id).then(reload));
   return (
     <>
       {isFolded && !isAsked && (
@@ -47,38 +73,40 @@ export function AddToBox({ order, reload, isFolded }: OrderProps & { isFolded: b
       )}
       {isAsked && open?.length === 0 && <p role="status">{text.none}</p>}
       {open?.map((first) => (
-        <Offer
-          key={first.id}
-          first={first}
-          isBusy={isBusy}
-          onAdd={() => void add(first)}
-          onFull={() => setFull((ids) => [...ids, first.id])}
-        />
+        <Offer key={first.id} first={first} onFull={onFull}>
+          {" "}
+          <div class="row">
+            <button
+              class="button"
+              type="button"
+              aria-disabled={isBusy}
+              onClick={() => void add(first)}
+            >
+              {text.add({ order: numberOf(first) })}
+            </button>
+          </div>
+        </Offer>
       ))}
       <Failure of={problem} />
     </>
   );
 }
 
-type OfferProps = { first: Order; isBusy: boolean; onAdd: () => void; onFull: () => void };
+type OfferProps = { first: Order; onFull: (first: Order) => void; children: ComponentChildren };
 
 /** An order that already has a box is offered only once it is known that the box has room. */
-function Offer({ first, isBusy, onAdd, onFull }: OfferProps) {
+function Offer({ first, onFull, children }: OfferProps) {
   const box = useLoaded(
     first.boxId ? apiPath("/api/orders/{id}/box", { id: first.id }) : undefined,
   ).data;
   useEffect(() => {
-    if (box?.full) onFull();
+    if (box?.full) onFull(first);
   }, [box?.full]);
   if (first.boxId && (!box || box.full)) return null;
   return (
     <div class="notice stack">
       <p>{text.offer({ order: numberOf(first), place: placeIn(first.fulfilment!.address!) })}</p>
-      <div class="row">
-        <button class="button" type="button" aria-disabled={isBusy} onClick={onAdd}>
-          {text.add({ order: numberOf(first) })}
-        </button>
-      </div>
+      {children}
     </div>
   );
 }

@@ -1,20 +1,19 @@
 import type { RefObject } from "preact";
-import { useState } from "preact/hooks";
 import type { PaymentMethod } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { Failure } from "../../common/Failure";
-import { duration, money, secondsOf } from "../../common/format";
+import { money } from "../../common/format";
 import { member } from "../../common/member";
-import { repeatWhileAway } from "../../common/postOnce";
-import { call } from "../../common/session";
-import { shop } from "../../common/shop";
 import { useAction } from "../../common/useAction";
 import { useLoaded } from "../../common/useLoaded";
 import { orderTexts } from "../../messages/later";
 import { useAgeConfirmation } from "../useAgeConfirmation";
 import { fulfilmentIn } from "../useFulfilmentChoice";
+import { chooseOffline } from "./chooseOffline";
 import type { OrderProps } from "./OrderProps";
 import { PayButton } from "./PayButton";
+import { paymentPlanOf } from "./paymentPlan";
+import { useMethodChoice } from "./useMethodChoice";
 
 const text = orderTexts.methods;
 
@@ -29,42 +28,17 @@ type Props = OrderProps & {
 export function MethodChoice(props: Props) {
   const { order, isDelivery } = props;
   const { data, problem } = useLoaded(apiPath("/api/orders/{id}/ways-to-pay", { id: order.id }));
-  const [picked, pick] = useState<PaymentMethod>();
+  const ways = data?.ways.filter(({ way }) => way !== order.directPayment?.way) ?? [];
+  const { chosen, field } = useMethodChoice(ways, {
+    isDelivery,
+    movesDeadline: !order.directPayment,
+    proposed: paymentPlanOf(order.id)?.way,
+  });
   if (!data) return problem ? <Failure of={problem} /> : <progress aria-label={text.question} />;
-
-  const ways = data.ways.filter(({ way }) => way !== order.directPayment?.way);
-  const possible = ways.map(({ way }) => way).filter((way) => way !== "AT_PICKUP" || !isDelivery);
-  const chosen = possible.find((way) => way === picked) ?? possible[0];
-  // Only the first choice moves the deadline.
-  const hintOf = (way: PaymentMethod, within: string | undefined) =>
-    possible.includes(way)
-      ? within && !order.directPayment && text.keptFor({ time: duration(secondsOf(within)) })
-      : text.needsPickup;
   if (ways.length === 0) return <p class="notice ways">{text.none}</p>;
   return (
     <>
-      {ways.some(({ way }) => way !== "PROVIDER") && (
-        <fieldset class="stack ways">
-          <legend>{text.question}</legend>
-          {ways.map(({ way, within }) => (
-            <label class="check" key={way}>
-              <input
-                type="radio"
-                name="way"
-                value={way}
-                checked={way === chosen}
-                disabled={!possible.includes(way)}
-                onChange={() => pick(way)}
-              />
-              <span>
-                {text.names[way]}
-                <br />
-                <small class="soft">{hintOf(way, within)}</small>
-              </span>
-            </label>
-          ))}
-        </fieldset>
-      )}
+      {field}
       {chosen === "PROVIDER" ? (
         <PayButton {...props} />
       ) : (
@@ -89,16 +63,9 @@ function ChooseButton({
     const confirmed = age.confirm();
     if (!confirmed) return;
     const fulfilment = fulfilmentIn(form.current);
-    const path = apiPath("/api/orders/{id}/way-to-pay", { id: order.id });
-    const body = {
-      way,
-      termsVersion: shop.terms,
-      shownTotal: total,
-      ...confirmed,
-      ...(fulfilment && { fulfilment }),
-    };
+    const chosen = { way, shownTotal: total, ...confirmed, ...(fulfilment && { fulfilment }) };
     // The order is also loaded after a refusal, because its total may have risen.
-    return run(() => repeatWhileAway(() => call("PUT", path, { body })).finally(reload));
+    return run(() => chooseOffline(order, chosen).finally(reload));
   };
   return (
     <>
@@ -107,14 +74,7 @@ function ChooseButton({
       <button class="button primary large" type="button" aria-disabled={isBusy} onClick={choose}>
         {text.choose[way]({ amount: money(total) })}
       </button>
-      {/* Here the pause bars only these payment methods, and not all orders. */}
-      <Failure
-        of={
-          problem?.code === "ORDERING_PAUSED"
-            ? { ...problem, code: "DIRECT_PAYMENT_PAUSED" }
-            : problem
-        }
-      />
+      <Failure of={problem} />
     </>
   );
 }

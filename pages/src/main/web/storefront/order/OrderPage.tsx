@@ -10,6 +10,7 @@ import type { OrderProps } from "./OrderProps";
 import { UnderWay } from "./UnderWay";
 import { useHistory } from "./useHistory";
 import { type Payment, usePayment } from "./usePayment";
+import { usePaymentPlan } from "./usePaymentPlan";
 import { useOrder } from "./useOrder";
 import { numberOf } from "../../common/orderFacts";
 
@@ -55,18 +56,31 @@ function Balance({ order: { status, directPayment } }: Pick<OrderProps, "order">
 
 function OrderDetails({ order, reload, payment }: OrderProps & { payment: Payment }) {
   const { entries, refunds, unfold } = useHistory(order, payment.isNew && !payment.problem);
+  const plan = usePaymentPlan({ order, reload });
   const text = orderTexts.order;
   return (
     <Page title={text.title({ id: numberOf(order) })} class="order">
       <h1>{text.title({ id: numberOf(order) })}</h1>
       <div class="stack wider">
-        <OrderStatus
-          order={order}
-          entries={entries}
-          refunds={refunds}
-          reload={reload}
-          problem={payment.problem}
-        />
+        {plan.formerTotal !== undefined && !plan.isUnderWay && (
+          <p class="notice warning" role="alert">
+            {orderTexts.checkout.totalChanged({
+              before: money(plan.formerTotal),
+              now: money(order.total),
+            })}
+          </p>
+        )}
+        {plan.isUnderWay ? (
+          <UnderWay {...orderTexts.checkout.toPayment} />
+        ) : (
+          <OrderStatus
+            order={order}
+            entries={entries}
+            refunds={refunds}
+            reload={reload}
+            problem={payment.problem ?? plan.problem}
+          />
+        )}
         <Balance order={order} />
         {refunds.map(
           ({ id, state, amount, settlement, message }) =>

@@ -1,23 +1,12 @@
 import type { RefObject } from "preact";
-import { apiPath } from "../../common/apiPath";
 import { messages } from "../../messages";
-import type { Api, Order } from "../../common/api";
+import type { Order } from "../../common/api";
 import { money } from "../../common/format";
-import { go } from "../../common/router";
-import { Away, call, isRefusal, shownTotalKey } from "../../common/session";
-import { shop } from "../../common/shop";
 import { Failure } from "../../common/Failure";
-import { repeatWhileAway } from "../../common/postOnce";
 import { useAction } from "../../common/useAction";
 import { fulfilmentIn } from "../useFulfilmentChoice";
-import { leaveNote } from "./checkoutNote";
+import { leaveFor, startSession } from "./paymentSession";
 import { useAgeConfirmation } from "../useAgeConfirmation";
-
-/**
- * The request is retried this often, because all winners of a release press the button within
- * seconds.
- */
-const ATTEMPTS = 6;
 
 type Props = {
   order: Order;
@@ -26,7 +15,7 @@ type Props = {
   form: RefObject<HTMLFormElement>;
 };
 
-/** Opens the payment provider's page, or the shop's own if the provider's script needs one. */
+/** Starts an online payment. */
 export function PayButton({ order, total, form }: Props) {
   const { isBusy, problem, run } = useAction();
   const age = useAgeConfirmation(!order.confirmedAge);
@@ -35,15 +24,8 @@ export function PayButton({ order, total, form }: Props) {
     const confirmed = age.confirm();
     if (!confirmed) return;
     const fulfilment = fulfilmentIn(form.current);
-    return run(async () => {
-      const { url, amount } = await repeatWhileAway(
-        () => startSession(order.id, { ...confirmed, ...(fulfilment && { fulfilment }) }),
-        ATTEMPTS,
-      );
-      sessionStorage.setItem(shownTotalKey(order.id), `${amount}`);
-      leaveNote(order);
-      go(url);
-    });
+    const chosen = { ...confirmed, ...(fulfilment && { fulfilment }) };
+    return run(async () => leaveFor(await startSession(order, chosen), order));
   };
   return (
     <>
@@ -54,15 +36,4 @@ export function PayButton({ order, total, form }: Props) {
       <Failure of={problem} />
     </>
   );
-}
-
-/** No money moves yet, so the request can be repeated if the provider is too busy. */
-async function startSession(id: string, chosen: Api["Start"]) {
-  try {
-    const body = { termsVersion: shop.terms, ...chosen };
-    return await call("POST", apiPath("/api/orders/{id}/payment-sessions", { id }), { body });
-  } catch (error) {
-    const isBusy = isRefusal(error, "PAYMENT_UNAVAILABLE");
-    throw isBusy ? new Away(error.retryAfter) : error;
-  }
 }

@@ -4,10 +4,11 @@ import { apiPath } from "../../common/apiPath";
 import { messages } from "../../messages";
 import type { Order, Wine } from "../../common/api";
 import { ordinalEnding } from "../../common/format";
+import { go } from "../../common/router";
 import { call, isLoggedIn } from "../../common/session";
 import { useLoaded } from "../../common/useLoaded";
 import { BuyerRights } from "../BuyerRights";
-import { placeOrder } from "../Checkout";
+import { placeOrder } from "../order/placeOrder";
 import { Failure } from "../../common/Failure";
 import { logInFirst, member } from "../../common/member";
 import { useAction } from "../../common/useAction";
@@ -38,14 +39,15 @@ export function SoldOutBox({ wine }: { wine: Wine }) {
   const reserve = () => {
     const confirmed = age.confirm();
     if (!confirmed) return;
-    return run(() =>
-      placeOrder({
+    return run(async () => {
+      const { id } = await placeOrder({
         lines: [{ productId: wine.id, quantity, shownPrice: wine.price }],
         whenOutOfStock: "RESERVE",
         ...confirmed,
         ...(coupon && { couponCode: coupon.code }),
-      }),
-    );
+      });
+      go(`/orders/${id}`);
+    });
   };
   const subscribe = (on: boolean) =>
     run(async () => {

@@ -26,6 +26,8 @@ public final class PublicPaths {
                     "/api/coupon-campaigns",
                     "/api/coupon-campaigns/*",
                     "/api/coupon-campaigns/*/statistics",
+                    "/api/checkout",
+                    "/api/addresses/rules",
                     "/api/fulfilment",
                     "/api/closure",
                     "/api/login-providers",
@@ -33,7 +35,7 @@ public final class PublicPaths {
                     "/docs/**");
 
     private static final List<PathPattern> POST =
-            patterns("/api/users", "/api/users/confirmations");
+            patterns("/api/users", "/api/users/confirmations", "/api/addresses/quotes");
 
     /// These paths are for logins, and for calls that have a signature instead of a token: those of
     /// the supplier, the payment provider and Amazon SES.

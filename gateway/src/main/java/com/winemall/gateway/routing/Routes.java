@@ -69,6 +69,7 @@ class Routes {
         add(
                 ORDER_SERVICE,
                 ORDINARY,
+                "/api/checkout",
                 "/api/fulfilment",
                 "/api/pickups",
                 "/api/direct-payments",

@@ -107,9 +107,7 @@ class FulfilmentController {
     @GetMapping("/api/stores")
     List<Store> stores(@RequestParam(defaultValue = "false") boolean all) {
         var fulfilment = settings.get().fulfilment();
-        return fulfilment.stores().stream()
-                .filter(store -> all || (fulfilment.pickup() && !store.closed()))
-                .toList();
+        return all ? fulfilment.stores() : fulfilment.openStores();
     }
 
     @Operation(

@@ -88,7 +88,7 @@ class DeliveryPagesIT extends ShoppingTest {
         field("Postal code").fill("x");
         field("Street and town").fill("1 Home-ro");
 
-        button("Order for 250,000 won").click();
+        orderAndPay("250,000 won");
 
         assertThat(field("Phone")).isFocused();
         assertThat(field("Phone"))
@@ -127,12 +127,12 @@ class DeliveryPagesIT extends ShoppingTest {
         giveCoupon(customer, 300_000);
         remember();
         checkOutForDelivery();
-        assertThat(button("Order for 253,000 won")).isVisible();
+        assertThat(button("Order and pay 253,000 won")).isVisible();
 
         field("Postal code").fill("");
         assertThat(page.getByText("The final cost depends on your address")).isVisible();
         field("Postal code").fill("63122");
-        assertThat(button("Order for 256,000 won")).isVisible();
+        assertThat(button("Order and pay 256,000 won")).isVisible();
         button("One more").click();
         assertThat(page.getByText("Delivery costs 12,000 won")).isVisible();
 
@@ -144,7 +144,8 @@ class DeliveryPagesIT extends ShoppingTest {
                 .hasAttribute("name", "postalCode");
 
         field("Country").selectOption("KR");
-        button("Order for 462,000 won").click();
+        orderAndPay("462,000 won");
+        leavePayment(customer);
         assertThat(page.getByText("1 Home-ro, 63122")).isVisible();
     }
 
@@ -375,13 +376,13 @@ class DeliveryPagesIT extends ShoppingTest {
                                         + titleOf(wine)))
                 .isVisible();
         link("The available wines are in your basket").click();
-        assertThat(button("Order for 250,000 won")).isVisible();
+        assertThat(button("Order and pay 250,000 won")).isVisible();
 
         merchant.receive(wine, 8);
         open("/orders");
         button("Order again").click();
 
-        assertThat(button("Order for 500,000 won")).isVisible();
+        assertThat(button("Order and pay 500,000 won")).isVisible();
     }
 
     @Test
@@ -551,8 +552,8 @@ class DeliveryPagesIT extends ShoppingTest {
 
     /// @return the fulfilment that the shop has got
     private String order() {
-        button("Order for 250,000 won").click();
-        return shownOrder(customer).read().get("fulfilment").toString();
+        orderAndPay("250,000 won");
+        return leavePayment(customer).read().get("fulfilment").toString();
     }
 
     private void search(String words) {

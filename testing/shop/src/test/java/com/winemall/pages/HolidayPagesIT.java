@@ -43,7 +43,7 @@ class HolidayPagesIT extends ShoppingTest {
                 .containsText(
                         "You can order again from 00:00 on " + last.plusDays(1).getDayOfMonth());
         assertThat(page.locator(".basket")).containsText("We are at the harvest.");
-        assertThat(button("Order for")).hasCount(0);
+        assertThat(button("Order and pay")).hasCount(0);
         open(unpaid);
         assertThat(button("Pay").first()).isVisible();
 
@@ -53,7 +53,7 @@ class HolidayPagesIT extends ShoppingTest {
         assertThat(heading("The shop is open")).isVisible();
         logIn(customer.login());
         open("/basket");
-        assertThat(button("Order for")).isVisible();
+        assertThat(button("Order and pay")).isVisible();
     }
 
     @Test

@@ -50,7 +50,7 @@ class OpeningPagesIT extends ConsoleTest {
         assertThat(step("Country and currency")).containsText("No VAT rate is set");
         link("Place a trial order").click();
         checkOut();
-        assertThat(button("Order for")).isVisible();
+        assertThat(button("Order and pay")).isVisible();
 
         gapsOfNewShop = List.of();
         trialOrder = Map.of("id", UUID.randomUUID(), "status", "PREPARING", "paymentFailed", false);

@@ -29,8 +29,8 @@ class PickupPagesIT extends ShoppingTest {
         checkOut();
         assertThat(page.getByText("110 Sejong-daero, Jung-gu, Seoul")).isVisible();
 
-        order("250,000 won").click();
-        var order = shownOrder(customer);
+        orderAndPay("250,000 won");
+        var order = leavePayment(customer);
 
         assertThat(page.getByText("Pick up at WineMall Gwanghwamun")).isVisible();
         assertThat(order.read().get("fulfilment")).isEqualTo(json(PICKUP));
@@ -59,12 +59,13 @@ class PickupPagesIT extends ShoppingTest {
                 .selectOption(new SelectOption().setLabel("Delivery to an address"));
         page.getByLabel("Name", EXACT).fill("Kim Seoyeon");
 
-        order("250,000 won").click();
+        orderAndPay("250,000 won");
         assertThat(page.getByLabel("Phone")).isFocused();
         page.getByLabel("Phone").fill("010-1234-5678");
         page.getByLabel("Postal code").fill("04524");
         page.getByLabel("Street and town", EXACT).fill("110 Sejong-daero");
-        order("250,000 won").click();
+        orderAndPay("250,000 won");
+        leavePayment(customer);
 
         assertThat(page.getByText("110 Sejong-daero, 04524")).isVisible();
         assertThat(customer.login().get("/api/orders").body().get("content")).hasSize(1);
@@ -164,6 +165,6 @@ class PickupPagesIT extends ShoppingTest {
     }
 
     private Locator order(String amount) {
-        return button("Order for " + amount);
+        return button("Order and pay " + amount);
     }
 }

@@ -101,11 +101,11 @@ class ShelfPagesIT extends ShoppingTest {
     void the_checkout_adds_up_the_present_prices_of_an_old_basket() {
         open(addWine(7));
         checkOut();
-        assertThat(button("Order for 250,000 won")).isVisible();
+        assertThat(button("Order and pay 250,000 won")).isVisible();
         page.evaluate("localStorage.basket = localStorage.basket.replace('250000', '190000')");
 
         page.reload();
 
-        assertThat(button("Order for 250,000 won")).isVisible();
+        assertThat(button("Order and pay 250,000 won")).isVisible();
     }
 }

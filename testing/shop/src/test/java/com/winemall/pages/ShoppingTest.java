@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.APIResponse;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
+import com.microsoft.playwright.options.AriaRole;
 import com.winemall.shop.Login;
 import com.winemall.shop.Order;
 import com.winemall.shop.Sale;
@@ -87,6 +88,20 @@ abstract class ShoppingTest extends BrowserTest {
     Order unpaidOrder(Shopper customer, Map<String, ?> more) {
         var wine = addWine(2, Map.of("price", 225_000));
         return customer.order(wine, 2, more).awaitStatus("NOTPAYED");
+    }
+
+    /// Confirms the age, as the checkout asks before a customer's first order, and orders.
+    void orderAndPay(String total) {
+        page.getByLabel("old enough to buy alcohol").check();
+        button("Order and pay " + total).click();
+    }
+
+    /// Waits for the window of the payment simulator, and goes back from there to the order.
+    Order leavePayment(Shopper customer) {
+        link("Go back without paying").click();
+        var order = shownOrder(customer);
+        page.getByRole(AriaRole.TIMER).waitFor();
+        return order;
     }
 
     /// Returns the order whose page the browser is about to show.

@@ -115,18 +115,18 @@ class StorefrontIT extends ShoppingTest {
         press(button("Add to basket"), "Enter");
         assertThat(link("Go to basket")).isFocused();
         page.keyboard().press("Enter");
-        press(button("Order for 500,000 won"), "Enter");
+        press(button("Sign in"), "Enter");
 
+        assertThat(heading("Sign in")).isFocused();
         page.getByLabel("Email address").focus();
         page.keyboard().type(customer.login().email());
         page.keyboard().press("Tab");
         page.keyboard().type(customer.login().password());
         page.keyboard().press("Enter");
-        press(button("Order for 450,000 won"), "Enter");
-        assertThat(heading("2 bottles are set aside for you")).isVisible();
+        assertThat(button("Order and pay 450,000 won")).isVisible();
 
         press(page.getByLabel("old enough to buy alcohol"), "Space");
-        press(button("Pay 450,000 won"), "Enter");
+        press(button("Order and pay 450,000 won"), "Enter");
         assertThat(heading("Test payment")).isVisible();
         press(button("Pay"), "Enter");
 
@@ -142,10 +142,11 @@ class StorefrontIT extends ShoppingTest {
         open(addWine(7));
         checkOut();
         loseNextAnswer("**/api/orders");
+        page.getByLabel("old enough to buy alcohol").check();
 
-        button("Order for 250,000 won").dblclick();
+        button("Order and pay 250,000 won").dblclick();
 
-        assertThat(heading("1 bottle is set aside for you")).isVisible();
+        assertThat(heading("Test payment")).isVisible();
         assertThat(customer.login().get("/api/orders").body().get("content")).hasSize(1);
     }
 
@@ -640,7 +641,8 @@ class StorefrontIT extends ShoppingTest {
 
     @Test
     void the_basket_takes_a_coupons_code_and_has_the_notice_for_minors() {
-        var code = giveCoupon(logIn(), 300_000);
+        var customer = logIn();
+        var code = giveCoupon(customer, 300_000);
         open(addWine(7));
         button("Add to basket").click();
         var minors = page.getByText("If you are legally a minor");
@@ -657,9 +659,9 @@ class StorefrontIT extends ShoppingTest {
         assertThat(page.getByText("for orders of 300,000 won or more")).isVisible();
         button("One more").click();
         assertThat(page.getByText("The coupon has been applied.")).isVisible();
-        button("Order for 450,000 won").click();
+        orderAndPay("450,000 won");
 
-        page.waitForURL(Pattern.compile("/orders/"));
+        assertThat(leavePayment(customer).total()).isEqualTo(450_000);
         assertThat(minors).isVisible();
     }
 

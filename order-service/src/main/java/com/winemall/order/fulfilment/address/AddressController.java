@@ -11,6 +11,7 @@ import com.winemall.starter.web.Problem;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import io.swagger.v3.oas.annotations.Operation;
+import jakarta.annotation.security.PermitAll;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotBlank;
@@ -85,15 +86,16 @@ class AddressController {
                     """
                     Countries are given as ISO codes. An address in a country that is not among
                     `countries`, or with a postal code that has no zone, gets `COUNTRY_NOT_SERVED`
-                    wherever it is given.
+                    wherever it is given. Only members can search for addresses, so a visitor gets
+                    no `searchIn`.
                     """)
-    @RolesAllowed("CUSTOMER")
+    @PermitAll
     @GetMapping("/api/addresses/rules")
-    AddressRules rules() {
+    AddressRules rules(@Nullable Caller caller) {
         return new AddressRules(
                 settings.get().fulfilment().tariff().countries(),
                 WITHOUT_POSTAL_CODE,
-                search.map(AddressSearch::country).orElse(null));
+                caller == null ? null : search.map(AddressSearch::country).orElse(null));
     }
 
     /// A POST keeps the address out of the logs of proxies.

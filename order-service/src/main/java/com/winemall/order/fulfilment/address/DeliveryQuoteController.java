@@ -9,11 +9,12 @@ import com.winemall.order.orders.core.fulfilment.FulfilmentRules;
 import com.winemall.order.orders.web.NewFulfilment;
 import com.winemall.order.orders.web.OrderAccess;
 import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
-import jakarta.annotation.security.RolesAllowed;
+import jakarta.annotation.security.PermitAll;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -45,16 +46,25 @@ class DeliveryQuoteController {
             description =
                     """
                     Give either the `bottles` and `subtotal` of a cart, in which a case counts as
-                    its bottles, or the `orderId` of an own unpaid order. The answer is
-                    `FULFILMENT_NOT_POSSIBLE` if the shop does not deliver.
+                    its bottles, or the `orderId` of an own unpaid order, which needs a token. The
+                    answer is `FULFILMENT_NOT_POSSIBLE` if the shop does not deliver.
                     """)
-    @RolesAllowed("CUSTOMER")
-    @ProblemCodes({"404 ORDER_NOT_FOUND", "409 COUNTRY_NOT_SERVED", "409 FULFILMENT_NOT_POSSIBLE"})
+    @PermitAll
+    @ProblemCodes({
+        "401 UNAUTHENTICATED",
+        "404 ORDER_NOT_FOUND",
+        "409 COUNTRY_NOT_SERVED",
+        "409 FULFILMENT_NOT_POSSIBLE"
+    })
     @PostMapping("/api/addresses/quotes")
-    DeliveryQuote quote(Caller caller, @Valid @RequestBody DeliveryQuery body) {
+    DeliveryQuote quote(@Nullable Caller caller, @Valid @RequestBody DeliveryQuery body) {
         var today = rateAt(body);
         var id = body.orderId();
         if (id != null) {
+            if (caller == null) {
+                throw new ProblemException(
+                        CommonProblem.UNAUTHENTICATED, "Log in to ask about an order");
+            }
             var order = OrderAccess.asCustomer(orders, caller, id);
             var rate = order.conditions().rateInZoneOf(today);
             return new DeliveryQuote(

@@ -2,6 +2,8 @@ package com.winemall.order.payments.web;
 
 import com.winemall.contracts.PaymentMethod;
 import com.winemall.order.orders.Orders;
+import com.winemall.order.orders.core.OrderSettings;
+import com.winemall.order.orders.core.fulfilment.Store;
 import com.winemall.order.orders.web.AvailablePaymentMethods;
 import com.winemall.order.orders.web.OrderAccess;
 import com.winemall.settings.BankAccount;
@@ -11,10 +13,13 @@ import com.winemall.starter.web.ProblemCodes;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.annotation.security.PermitAll;
 import jakarta.annotation.security.RolesAllowed;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -27,12 +32,35 @@ class OrderPaymentMethodsController {
     private final Orders orders;
     private final AvailablePaymentMethods offered;
     private final CurrentSettings settings;
+    private final Supplier<OrderSettings> orderSettings;
 
     OrderPaymentMethodsController(
-            Orders orders, AvailablePaymentMethods offered, CurrentSettings settings) {
+            Orders orders,
+            AvailablePaymentMethods offered,
+            CurrentSettings settings,
+            Supplier<OrderSettings> orderSettings) {
         this.orders = orders;
         this.offered = offered;
         this.settings = settings;
+        this.orderSettings = orderSettings;
+    }
+
+    @Operation(
+            summary = "Get the stores and the payment methods for a new order",
+            description =
+                    """
+                    A checkout shows these before an order or even an account exists. `stores` are
+                    those that take orders. `ways` are the payment methods for an order outside a
+                    sale, with the time to pay in each. A visitor gets those that the shop offers
+                    to all customers, and a member also those of the member's groups.
+                    """)
+    @PermitAll
+    @GetMapping("/api/checkout")
+    CheckoutOptions checkoutOptions(@Nullable Caller caller) {
+        var ways = offered.ofShop(caller == null ? Set.of() : caller.groups());
+        return new CheckoutOptions(
+                orderSettings.get().fulfilment().openStores(),
+                ways.stream().map(this::withTime).toList());
     }
 
     @Operation(
@@ -66,6 +94,8 @@ class OrderPaymentMethodsController {
                         ? null
                         : settings.get().paymentMethods().timeFor(way));
     }
+
+    record CheckoutOptions(List<Store> stores, List<OrderPaymentMethod> ways) {}
 
     /// @param account present if a transfer is offered or was chosen
     @Schema(name = "OrderWays")

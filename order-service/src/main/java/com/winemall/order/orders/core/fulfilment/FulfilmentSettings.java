@@ -92,4 +92,9 @@ public record FulfilmentSettings(
                 .filter(store -> id == null ? !store.closed() : store.id().equals(id))
                 .findFirst();
     }
+
+    /// Returns the stores that take orders, which is none if the shop offers no pick-up.
+    public List<Store> openStores() {
+        return stores.stream().filter(store -> pickup && !store.closed()).toList();
+    }
 }

@@ -1,0 +1,52 @@
+import { messages } from "../../messages";
+import { accountTexts, loginTexts } from "../../messages/later";
+import type { Api } from "../../common/api";
+import { Field, type Fields } from "../../common/Field";
+import { locale } from "../../common/language";
+import { freshKey } from "../../common/postOnce";
+import { call, type Problem } from "../../common/session";
+import { AdvertisingConsent } from "./Advertising";
+import { signUpOrClaim } from "./ClaimPage";
+import { NewPassword } from "./NewPassword";
+import { withProofOfWork } from "./proofOfWork";
+import type { useTurn } from "./useTurn";
+
+const text = accountTexts.join;
+
+/** The idempotency keys stay in memory, because `postOnce` would store the password with them. */
+const keys: Record<string, string> = {};
+
+function send(body: Api["SignUp"]) {
+  const key = (keys[JSON.stringify(body)] ??= freshKey());
+  return call("POST", "/api/users", { body, headers: { "Idempotency-Key": key } });
+}
+
+/** Creates an account from the values of [SignUpFields], and returns what logs it in. */
+export async function signUp(fields: Fields, { inTurn }: ReturnType<typeof useTurn>) {
+  const { name = "", email = "", password = "", advertising } = fields;
+  const body = { name, email, password, locale, advertising: !!advertising };
+  await signUpOrClaim(email, () =>
+    withProofOfWork((proof) => inTurn(() => send({ ...body, ...(proof && { proof }) }))),
+  );
+  return { email, password };
+}
+
+export const SignUpFields = ({ problem }: { problem: Problem | undefined }) => (
+  <>
+    <Field name="name" label={text.name} autocomplete="name" maxLength={100} required />
+    <Field
+      name="email"
+      type="email"
+      label={loginTexts.email}
+      autocomplete="username"
+      isWrong={problem?.code === "EMAIL_TAKEN" && !problem.unclaimed}
+      required
+    />
+    <NewPassword label={loginTexts.password} />
+    <AdvertisingConsent />
+    <p class="soft">
+      {text.terms} <a href="/terms">{messages.legal.terms}</a>{" "}
+      <a href="/privacy">{messages.legal.privacy}</a>
+    </p>
+  </>
+);

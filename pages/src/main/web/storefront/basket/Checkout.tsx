@@ -1,0 +1,176 @@
+import type { ComponentChildren } from "preact";
+import { useEffect, useRef, useState } from "preact/hooks";
+import { orderTexts } from "../../messages/later";
+import type { Order } from "../../common/api";
+import { Failure } from "../../common/Failure";
+import { money } from "../../common/format";
+import { member } from "../../common/member";
+import { bottlesOf, numberOf } from "../../common/orderFacts";
+import { shop } from "../../common/shop";
+import { useAction } from "../../common/useAction";
+import { TurnNotice } from "../account/useTurn";
+import { BuyerRights } from "../BuyerRights";
+import { discountOf } from "../coupons";
+import { useBoxChoice } from "../order/Box";
+import { useMethodChoice } from "../order/useMethodChoice";
+import { useAgeConfirmation } from "../useAgeConfirmation";
+import { useCouponChoice } from "../useCouponChoice";
+import { fulfilmentIn, useFulfilmentChoice } from "../useFulfilmentChoice";
+import type { BasketLine } from "./basket";
+import { CouponCode } from "./CouponCode";
+import { buy, interruptedPurchase, type Purchase } from "./purchase";
+import { Sum } from "./Sum";
+import { useBuyer } from "./useBuyer";
+import { useCheckoutStart } from "./useCheckoutStart";
+
+const text = orderTexts.checkout;
+
+type Props = {
+  lines: BasketLine[];
+  /** Is called when the saga has refused an order, because the stock has probably changed. */
+  onRefused: () => void;
+  /** The list of the wines. */
+  children: ComponentChildren;
+};
+
+/**
+ * Asks for everything that an order and its payment need. Its one button creates the account of a
+ * new customer, places the order and starts the payment.
+ */
+export function Checkout({ lines, onRefused, children }: Props) {
+  const subtotal = lines.reduce((sum, { wine, quantity }) => sum + wine.price * quantity, 0);
+  const bottles = bottlesOf({ lines: lines.map(({ wine, quantity }) => ({ ...wine, quantity })) });
+  const { isBusy, problem, run } = useAction();
+  const [refused, setRefused] = useState<Order>();
+  const [interrupted] = useState(interruptedPurchase);
+  const start = useCheckoutStart();
+  const known = member.use();
+
+  const buyer = useBuyer(problem);
+  const form = useRef<HTMLFormElement>(null);
+  const {
+    deliveryCost,
+    fields,
+    isDelivery = false,
+  } = useFulfilmentChoice(form, { subtotal, bottles }, true, {
+    stores: start.stores,
+    last: start.lastFulfilment,
+    typed: interrupted?.purchase.order.fulfilment as Order["fulfilment"],
+    recipient: buyer.name,
+  });
+  const box = useBoxChoice(isDelivery && !!known);
+  const method = useMethodChoice(start.ways, {
+    isDelivery,
+    movesDeadline: true,
+    proposed: interrupted?.purchase.plan.way ?? start.lastWay,
+  });
+  const coupons = useCouponChoice(subtotal);
+  const { coupon } = coupons;
+  const age = useAgeConfirmation(!start.confirmedAge);
+  const discount = coupon ? discountOf(coupon, subtotal) : 0;
+  const total = subtotal - discount + deliveryCost;
+
+  const send = (purchase: Purchase) =>
+    run(async () => {
+      setRefused(undefined);
+      await buyer.ensureAccount();
+      const ended = await buy(purchase);
+      if (!ended) return;
+      setRefused(ended);
+      onRefused();
+      if (ended.reason !== "COUPON_REJECTED") return;
+      coupons.choose("");
+      await coupons.reload();
+    });
+  useEffect(() => {
+    if (interrupted?.goesOn) void send(interrupted.purchase);
+  }, []);
+
+  const order = () => {
+    if (!buyer.reportValidity() || (form.current && !form.current.reportValidity())) return;
+    const confirmed = age.confirm();
+    if (!confirmed) return;
+    const fulfilment = fulfilmentIn(form.current);
+    return send({
+      order: {
+        lines: lines.map(({ wine, quantity }) => ({
+          productId: wine.id,
+          quantity,
+          shownPrice: wine.price,
+        })),
+        ...(start.confirmedAge ? { confirmedAge: start.confirmedAge } : confirmed),
+        ...(coupon && { couponCode: coupon.code }),
+        ...(fulfilment && { fulfilment }),
+      },
+      plan: { total, way: method.chosen, box: box.chosen },
+    });
+  };
+
+  const isOffline = !!method.chosen && method.chosen !== "PROVIDER";
+  return (
+    <>
+      <div class="stack wider">
+        {children}
+        {start.isLoaded ? (
+          <>
+            {buyer.fields}
+            <div class="stack" hidden={buyer.isLoggingIn}>
+              {fields}
+              {box.fields}
+              {total > 0 && method.field}
+              {total > 0 && isOffline && !known?.emailConfirmed && (
+                <p class="notice">{text.confirmAfterwards}</p>
+              )}
+            </div>
+          </>
+        ) : (
+          <progress aria-label={text.details} />
+        )}
+      </div>
+      {start.isLoaded && (
+        <section class="stack summary" aria-label={orderTexts.basket.order}>
+          {coupons.field}
+          {known ? <CouponCode {...coupons} /> : <p class="soft">{text.couponNeedsLogin}</p>}
+          <Sum subtotal={subtotal} discount={discount} deliveryCost={deliveryCost} total={total} />
+          <div class="stack" hidden={buyer.isLoggingIn}>
+            {start.unpaid && !isBusy && (
+              <p class="notice">
+                <a href={`/orders/${start.unpaid.id}`}>
+                  {text.unpaid({ order: numberOf(start.unpaid) })}
+                </a>
+              </p>
+            )}
+            {age.field}
+            {!shop.ageToConfirm && !known?.adult && <p class="soft">{text.ageCheck}</p>}
+            {refused && <Refusal of={refused} />}
+            {!buyer.showsProblem && <Failure of={problem} />}
+            <button
+              class="button primary large"
+              type="button"
+              aria-disabled={isBusy}
+              onClick={order}
+            >
+              {text.orderAndPay({ amount: money(total) })}
+            </button>
+            <TurnNotice isBusy={isBusy && !known} />
+            <BuyerRights isCheckout />
+          </div>
+        </section>
+      )}
+    </>
+  );
+}
+
+function Refusal({ of: { reason = "OPERATOR" } }: { of: Order }) {
+  const { title, detail } = orderTexts.ended.reasons[reason];
+  return (
+    <div class="notice danger" role="alert">
+      <p>
+        <strong>{title}</strong>
+      </p>
+      <p>
+        {detail} {text.basketKept}
+      </p>
+    </div>
+  );
+}

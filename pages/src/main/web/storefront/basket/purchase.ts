@@ -1,0 +1,61 @@
+import type { NewOrder, Order } from "../../common/api";
+import { member } from "../../common/member";
+import { hasEnded } from "../../common/orderFacts";
+import { go } from "../../common/router";
+import { isRefusal } from "../../common/session";
+import { keepPaymentPlan, type PaymentPlan } from "../order/paymentPlan";
+import { placeOrder } from "../order/placeOrder";
+import { emptyBasket } from "./basket";
+
+/** Everything that the button of the checkout stands for. */
+export type Purchase = { order: NewOrder; plan: PaymentPlan };
+
+/** For this many milliseconds after the click, a reload goes on with an unanswered purchase. */
+const RESUMES_WITHIN = 60_000;
+
+/** The address to which the age check returns once it is passed. */
+const AFTER_AGE_CHECK = "/basket?verified";
+
+const storageKey = () => `purchase:${member.get()?.id}`;
+
+const keep = (purchase: Purchase, until: number) =>
+  sessionStorage.setItem(storageKey(), JSON.stringify({ purchase, until }));
+
+/**
+ * Places the order and opens its page, which starts the payment (see `usePaymentPlan`). That page
+ * replaces the basket in the history, so the back button leads from the provider to the order.
+ *
+ * @returns the order if the saga has refused it, in which case the basket stays as it is
+ */
+export async function buy(purchase: Purchase): Promise<Order | undefined> {
+  keep(purchase, Date.now() + RESUMES_WITHIN);
+  let order: Order;
+  try {
+    order = await placeOrder(purchase.order);
+  } catch (error) {
+    sessionStorage.removeItem(storageKey());
+    if (!isRefusal(error, "ADULT_CHECK_REQUIRED")) throw error;
+    keep(purchase, 0);
+    go(`/adult-check?${new URLSearchParams({ then: AFTER_AGE_CHECK })}`);
+    return undefined;
+  }
+  sessionStorage.removeItem(storageKey());
+  if (hasEnded(order)) return order;
+  keepPaymentPlan(order.id, purchase.plan);
+  go(`/orders/${order.id}`, "replace");
+  emptyBasket();
+  return undefined;
+}
+
+/**
+ * Returns the purchase that a reload or the age check has interrupted, and whether it goes on
+ * without another click. It has the same idempotency key as before, so it is placed only once.
+ */
+export function interruptedPurchase() {
+  const kept: { purchase: Purchase; until: number } | null = JSON.parse(
+    sessionStorage.getItem(storageKey()) ?? "null",
+  );
+  if (!kept) return undefined;
+  const isVerified = location.pathname + location.search === AFTER_AGE_CHECK;
+  return { purchase: kept.purchase, goesOn: isVerified || Date.now() < kept.until };
+}

@@ -1,0 +1,67 @@
+import { useEffect, useState } from "preact/hooks";
+import type { Order } from "../../common/api";
+import { repeatWhileAway } from "../../common/postOnce";
+import { useAction } from "../../common/useAction";
+import { addToBox } from "./Box";
+import { chooseOffline } from "./chooseOffline";
+import type { OrderProps } from "./OrderProps";
+import { keepPaymentPlan, paymentPlanOf, type PaymentPlan } from "./paymentPlan";
+import { leaveFor, startSession } from "./paymentSession";
+
+/**
+ * Carries out what the customer chose in the checkout, as soon as the saga has set the bottles
+ * aside. If that stops anywhere, the order's page shows its countdown and the usual buttons.
+ */
+export function usePaymentPlan({ order, reload }: OrderProps) {
+  const [plan] = useState(() => paymentPlanOf(order.id));
+  const [hasStopped, setStopped] = useState(!plan || !!plan.isSpent);
+  const { problem, run } = useAction();
+  const isToChoose = order.status === "NOTPAYED" && !order.directPayment;
+
+  useEffect(() => {
+    if (!plan || hasStopped || !isToChoose) return;
+    let isShown = true;
+    void run(async () => {
+      let session;
+      try {
+        session = await follow(plan, order);
+      } finally {
+        keepPaymentPlan(order.id, { ...plan, isSpent: true });
+        if (!session) await reload();
+        if (!session || !isShown) setStopped(true);
+      }
+      if (session && isShown) leaveFor(session, order);
+    });
+    return () => void (isShown = false);
+  }, [isToChoose]);
+
+  // The back button may restore this document as it was when it left for the provider.
+  useEffect(() => {
+    const stop = ({ persisted }: PageTransitionEvent) => persisted && setStopped(true);
+    addEventListener("pageshow", stop);
+    return () => removeEventListener("pageshow", stop);
+  }, []);
+
+  return {
+    isUnderWay: isToChoose && !hasStopped,
+    problem: isToChoose ? problem : undefined,
+    /** The total of the checkout, if the order now has another one. */
+    formerTotal: isToChoose && plan?.total !== order.total ? plan?.total : undefined,
+  };
+}
+
+/**
+ * Each step can be repeated, so a reload begins again with the first one.
+ *
+ * @returns the session at the payment provider, if the customer is to go there
+ */
+async function follow({ total, way, box }: PaymentPlan, placed: Order) {
+  const order = box && !placed.boxId ? await repeatWhileAway(() => addToBox(placed, box)) : placed;
+  if (!way || !order.fulfilment || order.total !== total) return undefined;
+  if (way !== "PROVIDER") {
+    await chooseOffline(order, { way, shownTotal: total });
+    return undefined;
+  }
+  const session = await startSession(order);
+  return session.amount === total ? session : undefined;
+}
