@@ -83,7 +83,7 @@ class BoxController {
                 batches.changeAndGet(
                         Set.copyOf(List.of(added, first)),
                         batch -> add(batch, caller, added, first));
-        return OrderView.of(FulfilmentController.done(id, outcome));
+        return OrderView.of(FulfilmentAnswers.done(id, outcome));
     }
 
     private static Optional<Outcome> add(

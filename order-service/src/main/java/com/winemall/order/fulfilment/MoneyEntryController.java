@@ -122,7 +122,7 @@ class MoneyEntryController {
 
     private OrderView change(UUID id, Function<OfflinePaymentRules, Outcome> rule) {
         return OrderView.forStaff(
-                FulfilmentController.done(id, recording.handle(new OrderId(id), rule)));
+                FulfilmentAnswers.done(id, recording.handle(new OrderId(id), rule)));
     }
 
     /// @param id is made by the client; the same id again records nothing

@@ -1,7 +1,7 @@
 package com.winemall.order.fulfilment;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.order.fulfilment.FulfilmentController.NewShipment;
+import com.winemall.order.fulfilment.ShippingController.NewShipment;
 import com.winemall.order.orders.OrderBatches;
 import com.winemall.order.orders.OrderList;
 import com.winemall.order.orders.SeparationOfDuties;

@@ -1,0 +1,213 @@
+package com.winemall.order.fulfilment;
+
+import static com.winemall.order.fulfilment.FulfilmentAnswers.done;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.OrderBatches;
+import com.winemall.order.orders.PickupCodes;
+import com.winemall.order.orders.core.LockedOrder;
+import com.winemall.order.orders.core.OrderStatus;
+import com.winemall.order.orders.core.fulfilment.FulfilmentRules.Outcome;
+import com.winemall.order.orders.core.fulfilment.StoreId;
+import com.winemall.order.orders.core.offlinepayments.MoneyEntry.Means;
+import com.winemall.order.orders.core.offlinepayments.OfflinePaymentRules.NewEntry;
+import com.winemall.order.orders.web.MoneyEntryForm;
+import com.winemall.order.orders.web.NoStaffDecision;
+import com.winemall.order.orders.web.OrderProblem;
+import com.winemall.order.orders.web.OrderView;
+import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.CommonProblem;
+import com.winemall.starter.web.ProblemCodes;
+import com.winemall.starter.web.RetryLater;
+import com.winemall.starter.web.StrictBody;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.annotation.security.RolesAllowed;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.AssertTrue;
+import jakarta.validation.constraints.NotBlank;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Positive;
+import jakarta.validation.constraints.Size;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/// Lets staff make an order ready in a store, and hand it over.
+@RestController
+@Tag(name = "Fulfilment")
+class PickupController {
+
+    private static final Logger log = LoggerFactory.getLogger(PickupController.class);
+
+    private final OrderBatches batches;
+    private final RecordMoneyHandler recording;
+    private final FindReadyOrdersHandler finding;
+
+    PickupController(
+            OrderBatches batches, RecordMoneyHandler recording, FindReadyOrdersHandler finding) {
+        this.batches = batches;
+        this.recording = recording;
+        this.finding = finding;
+    }
+
+    /// The orders that wait under the code that a customer shows.
+    @Operation(
+            summary = "Find the orders that wait under a pick-up code",
+            description =
+                    """
+                    These orders are `READY`, or are paid at pick-up. The answer is 429 after 60
+                    codes in 10 minutes.
+                    """)
+    @RolesAllowed("CELLAR")
+    @GetMapping("/api/pickups")
+    List<OrderView> under(Caller caller, @RequestParam @NotBlank @Size(max = 20) String code) {
+        return finding
+                .handle(digitsOf(code), caller.id())
+                .orElseThrow(() ->
+                        new RetryLater(
+                                CommonProblem.TOO_MANY_REQUESTS, FindReadyOrdersHandler.PERIOD))
+                .stream()
+                .map(OrderView::forStaff)
+                .toList();
+    }
+
+    @Operation(
+            summary = "Mark an order as ready for pick-up",
+            description =
+                    """
+                    The order becomes `READY`, and the customer gets a pick-up code.
+                    `POST /api/orders/{id}/shipment` explains the problem codes.
+                    """)
+    @RolesAllowed("CELLAR")
+    @NoStaffDecision
+    @ProblemCodes({
+        "403 OWN_ORDER",
+        "404 ORDER_NOT_FOUND",
+        "409 CONTENTS_CHANGED",
+        "409 FULFILMENT_NOT_POSSIBLE",
+        "409 ORDER_ON_HOLD",
+        "409 REPLACEMENT_NOT_PAID_FOR",
+        "409 SHIPPING_STOPPED",
+        "409 WRONG_STATUS"
+    })
+    @PostMapping("/api/orders/{id}/readiness")
+    OrderView ready(
+            @PathVariable UUID id, @Valid @RequestBody(required = false) @Nullable Place body) {
+        var store = body == null || body.storeId() == null ? null : new StoreId(body.storeId());
+        var code = PickupCodes.next();
+        return byStaff(id, it -> it.pickup().ready(store, code));
+    }
+
+    /// The customer is told that the code is no longer valid.
+    @Operation(
+            summary = "Withdraw the readiness of an order that is not ready",
+            description =
+                    """
+                    This undoes a step that was recorded by mistake. The order is `PREPARING` again.
+                    Its pick-up code becomes invalid, and the customer gets a mail about that.
+                    """)
+    @RolesAllowed("CELLAR")
+    @NoStaffDecision
+    @ProblemCodes({"403 OWN_ORDER", "404 ORDER_NOT_FOUND", "409 WRONG_STATUS"})
+    @DeleteMapping("/api/orders/{id}/readiness")
+    OrderView withdrawReadiness(@PathVariable UUID id) {
+        return byStaff(id, it -> it.pickup().withdrawReadiness());
+    }
+
+    /// With a payment, the money is recorded first. Only the answer 200 allows staff to give the
+    /// bottles out; after a 503 they repeat the call.
+    @Operation(
+            summary = "Hand an order over in a store",
+            description =
+                    """
+                    The order becomes `COLLECTED`, and names the member of staff who handed it over.
+                    After 5 wrong codes, the answer is 429 for 10 minutes.
+
+                    An order that is paid at pick-up takes the `payment`, and need not have been
+                    `READY`. A wrong code or amount records nothing. After a 503 the money may be
+                    recorded: keep the bottles, and repeat the call. `STOCK_LOST` means that the
+                    order has ended since its money was recorded.
+                    """)
+    @RolesAllowed("CELLAR")
+    @NoStaffDecision
+    @ProblemCodes({
+        "403 OWN_ORDER",
+        "404 ORDER_NOT_FOUND",
+        "409 AMOUNT_DIFFERS",
+        "409 CONTENTS_CHANGED",
+        "409 FULFILMENT_NOT_POSSIBLE",
+        "409 NO_DIRECT_PAYMENT",
+        "409 ORDER_ON_HOLD",
+        "409 REPLACEMENT_NOT_PAID_FOR",
+        "409 SHIPPING_STOPPED",
+        "409 STOCK_LOST",
+        "409 TOO_MANY_ENTRIES",
+        "409 WRONG_STATUS",
+        "422 WRONG_CODE"
+    })
+    @PostMapping("/api/orders/{id}/collection")
+    OrderView collect(Caller caller, @PathVariable UUID id, @Valid @RequestBody HandOver body) {
+        if (body.payment() != null) {
+            takeMoney(id, digitsOf(body.code()), body.payment().by(caller));
+        }
+        return byStaff(
+                id, it -> it.pickup().collect(digitsOf(body.code()), caller.id(), caller.name()));
+    }
+
+    private void takeMoney(UUID id, String code, NewEntry entry) {
+        var order = done(id, recording.handle(new OrderId(id), it -> it.payAtCounter(code, entry)));
+        if (order.status() == OrderStatus.PAYING) {
+            throw OrderProblem.refused(
+                    CommonProblem.SERVICE_UNAVAILABLE,
+                    "The money is recorded, and the bottles are not confirmed yet. Repeat this call",
+                    order);
+        }
+        if (order.status().isEnded()) {
+            throw OrderProblem.refused(
+                    OrderProblem.STOCK_LOST,
+                    "The order has ended after its money was recorded. Give the money back, and record the refund",
+                    order);
+        }
+    }
+
+    /// Removes spaces and hyphens from a code, because people write it down as `123 456`.
+    private static String digitsOf(String code) {
+        return code.replaceAll("[\\s-]", "");
+    }
+
+    private OrderView byStaff(UUID id, Function<LockedOrder, Outcome> rule) {
+        var outcome = batches.change(new OrderId(id), rule);
+        if (outcome.orElse(null) instanceof Outcome.WrongCode) {
+            log.atWarn().addKeyValue("orderId", id).log("wrong pick-up code");
+        }
+        return OrderView.forStaff(done(id, outcome));
+    }
+
+    record Place(@Nullable UUID storeId) implements StrictBody {}
+
+    record HandOver(
+            @NotBlank @Size(max = 20) String code,
+            @AssertTrue(message = HandOver.CHECK_FIRST) boolean identityChecked,
+            @Nullable @Valid CounterPayment payment)
+            implements StrictBody {
+
+        static final String CHECK_FIRST =
+                "must be true: compare the customer with an identity document first";
+    }
+
+    /// @param id is made by the client; the same id again records nothing
+    /// @param amount exactly what is missing, in minor units
+    record CounterPayment(@NotNull UUID id, @NotNull Means means, @Positive long amount)
+            implements MoneyEntryForm {}
+}
