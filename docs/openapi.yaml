@@ -7753,6 +7753,259 @@ paths:
       x-roles:
       - CELLAR
       - ADMIN
+  /api/price-changes:
+    get:
+      description: |-
+        The list has the changes that were applied in the last 365 days, the latest first. It has no previews.
+
+        **Roles:** `ADMIN`.
+      operationId: priceChangeList
+      parameters:
+      - in: query
+        name: page
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100000
+          minimum: 0
+      - in: query
+        name: size
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100
+          minimum: 1
+      - in: query
+        name: after
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfPriceChange"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: List the changes of many prices
+      tags:
+      - PriceChange
+      x-roles:
+      - ADMIN
+    post:
+      description: |-
+        The call stores the old and the new price of up to 6,000 wines, in any status, and changes none of them. The preview is kept for 7 days.
+
+        - The `rule` has either `percent` or `amount`, which is negative to lower prices. Amounts are in minor units.
+        - A case changes by `amount` for each of its bottles, unless `perBottle` is false.
+        - Each new price is rounded to the nearest multiple of `roundTo`, plus `ending`: 100 and 90 give prices such as 24.90. By default they are 1 and 0. Rounding never moves a price in the other direction than the rule.
+
+        `changed` counts the prices that would change, and `leftOut` the other wines.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `PRODUCT_NOT_FOUND`; 409 `REQUEST_IN_PROGRESS`; 422 `IDEMPOTENCY_KEY_REUSED`.
+      operationId: priceChangePreview
+      parameters:
+      - description: A repeated request with the same key has no second effect.
+        in: header
+        name: Idempotency-Key
+        schema:
+          type: string
+          maxLength: 255
+          minLength: 1
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NewPriceChange"
+        required: true
+      responses:
+        "201":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PriceChange"
+          description: Created
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Preview a change of many prices
+      tags:
+      - PriceChange
+      x-problem-codes:
+      - 404 PRODUCT_NOT_FOUND
+      - 409 REQUEST_IN_PROGRESS
+      - 422 IDEMPOTENCY_KEY_REUSED
+      x-roles:
+      - ADMIN
+  /api/price-changes/{id}:
+    get:
+      description: |-
+        `createdBy`, `appliedBy` and `undoneBy` name the members of staff. Of the `changed` prices, `undone` have their former value again, and `kept` could not get it.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `PRICE_CHANGE_NOT_FOUND`.
+      operationId: priceChangeOne
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PriceChange"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Get a change of many prices
+      tags:
+      - PriceChange
+      x-problem-codes:
+      - 404 PRICE_CHANGE_NOT_FOUND
+      x-roles:
+      - ADMIN
+  /api/price-changes/{id}/application:
+    post:
+      description: |-
+        Each wine that still has the price and the size of the preview gets its new price, all at the same moment. A repeated call changes nothing, even after an undo.
+
+        The prices take effect like that of `PATCH /api/products/{id}`. Orders and open sale events keep their prices, and a cut is shown with `priceBefore`.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `PRICE_CHANGE_NOT_FOUND`.
+      operationId: priceChangeApply
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PriceChange"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Apply the prices of a preview
+      tags:
+      - PriceChange
+      x-problem-codes:
+      - 404 PRICE_CHANGE_NOT_FOUND
+      x-roles:
+      - ADMIN
+  /api/price-changes/{id}/lines:
+    get:
+      description: |-
+        The wines that were kept or left out come first, and then the largest changes in percent. `currentPrice` and `status` are absent if the wine was deleted. `inSale` says that a planned or open sale event has the wine. The `outcome` is one of these:
+
+        - `PLANNED`, `APPLIED` and `UNDONE`: the wine follows the change.
+        - `UNCHANGED`: the change is too small for its rounding.
+        - `TOO_LOW` and `TOO_HIGH`: the price would be zero or less, or more than a wine can cost.
+        - `CHANGED_MEANWHILE`: the wine got another price or size, or was deleted, after the preview. The change has left it out.
+        - `KEPT`: the same happened after the change, so the undo has left it out.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `PRICE_CHANGE_NOT_FOUND`.
+      operationId: priceChangeLines
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      - in: query
+        name: page
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100000
+          minimum: 0
+      - in: query
+        name: size
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100
+          minimum: 1
+      - in: query
+        name: after
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfPriceChangeLine"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: List the old and new prices of a change
+      tags:
+      - PriceChange
+      x-problem-codes:
+      - 404 PRICE_CHANGE_NOT_FOUND
+      x-roles:
+      - ADMIN
+  /api/price-changes/{id}/reversal:
+    post:
+      description: |-
+        Each wine that still has the price that the change gave it, and the same size, gets its former price. The others are `KEPT`, and a further call tries only these again. The undone prices still count for `priceBefore`, because customers could buy at them.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `PRICE_CHANGE_NOT_FOUND`; 409 `PRICE_CHANGE_NOT_APPLIED`.
+      operationId: priceChangeUndo
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PriceChange"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Undo a change of many prices
+      tags:
+      - PriceChange
+      x-problem-codes:
+      - 404 PRICE_CHANGE_NOT_FOUND
+      - 409 PRICE_CHANGE_NOT_APPLIED
+      x-roles:
+      - ADMIN
   /api/products:
     get:
       description: |-
@@ -18816,6 +19069,21 @@ components:
       - challenge
       - clientDataJSON
       - name
+    NewPriceChange:
+      type: object
+      properties:
+        ids:
+          type: array
+          items:
+            type: string
+            format: uuid
+          maxItems: 6000
+          minItems: 1
+        rule:
+          $ref: "#/components/schemas/PriceRule"
+      required:
+      - ids
+      - rule
     NewProduct:
       type: object
       properties:
@@ -20059,6 +20327,30 @@ components:
       required:
       - content
       - page
+    PageOfPriceChange:
+      type: object
+      properties:
+        content:
+          type: array
+          items:
+            $ref: "#/components/schemas/PriceChange"
+        page:
+          $ref: "#/components/schemas/Page"
+      required:
+      - content
+      - page
+    PageOfPriceChangeLine:
+      type: object
+      properties:
+        content:
+          type: array
+          items:
+            $ref: "#/components/schemas/PriceChangeLine"
+        page:
+          $ref: "#/components/schemas/Page"
+      required:
+      - content
+      - page
     PageOfRefund:
       type: object
       properties:
@@ -20764,6 +21056,123 @@ components:
       - state
       - undoesThen
       - version
+    PriceChange:
+      type: object
+      properties:
+        appliedAt:
+          type: string
+          format: date-time
+        appliedBy:
+          type: string
+        changed:
+          type: integer
+          format: int32
+        createdAt:
+          type: string
+          format: date-time
+        createdBy:
+          type: string
+        id:
+          type: string
+          format: uuid
+        kept:
+          type: integer
+          format: int32
+        leftOut:
+          type: integer
+          format: int32
+        rule:
+          $ref: "#/components/schemas/PriceRule"
+        status:
+          type: string
+          enum:
+          - PREVIEW
+          - APPLIED
+          - UNDONE
+        undone:
+          type: integer
+          format: int32
+        undoneAt:
+          type: string
+          format: date-time
+        undoneBy:
+          type: string
+      required:
+      - changed
+      - createdAt
+      - createdBy
+      - id
+      - kept
+      - leftOut
+      - rule
+      - status
+      - undone
+    PriceChangeLine:
+      type: object
+      properties:
+        currentPrice:
+          type: integer
+          format: int64
+        inSale:
+          type: boolean
+        newPrice:
+          type: integer
+          format: int64
+        oldPrice:
+          type: integer
+          format: int64
+        outcome:
+          type: string
+          enum:
+          - PLANNED
+          - UNCHANGED
+          - TOO_LOW
+          - TOO_HIGH
+          - APPLIED
+          - CHANGED_MEANWHILE
+          - UNDONE
+          - KEPT
+        productId:
+          type: string
+          format: uuid
+        status:
+          type: string
+          enum:
+          - DRAFT
+          - PUBLISHED
+          - ARCHIVED
+        title:
+          $ref: "#/components/schemas/LocalizedText"
+      required:
+      - inSale
+      - oldPrice
+      - outcome
+      - productId
+      - title
+    PriceRule:
+      type: object
+      properties:
+        amount:
+          type: integer
+          format: int64
+          maximum: 1000000000
+          minimum: -1000000000
+        ending:
+          type: integer
+          format: int64
+          maximum: 1000000
+          minimum: 0
+        perBottle:
+          type: boolean
+        percent:
+          type: number
+          maximum: 1000
+          minimum: -99.99
+        roundTo:
+          type: integer
+          format: int64
+          maximum: 1000000
+          minimum: 1
     Problem:
       type: object
       properties:
@@ -24579,6 +24988,7 @@ x-tagGroups:
 - name: Find and describe wines
   tags:
   - Product
+  - PriceChange
   - Term
   - Photo
   - OwnTerm

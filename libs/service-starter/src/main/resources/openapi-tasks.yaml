@@ -2,7 +2,7 @@
 # becomes x-tagGroups of the OpenAPI document. The tags cannot be the tasks themselves, because
 # generated clients name their classes after them (ADR 101).
 - name: Find and describe wines
-  tags: [Product, Term, Photo, OwnTerm, RestockSubscription, Unsubscribe, SkuLookup]
+  tags: [Product, PriceChange, Term, Photo, OwnTerm, RestockSubscription, Unsubscribe, SkuLookup]
 - name: Place and follow an order
   tags: [Order, Timeline, Address, ChangedOrder, StaffAction]
 - name: Pay an order

@@ -494,6 +494,22 @@ export interface paths {
     "/api/pickups": {
         get: operations["fulfilmentUnder"];
     };
+    "/api/price-changes": {
+        get: operations["priceChangeList"];
+        post: operations["priceChangePreview"];
+    };
+    "/api/price-changes/{id}": {
+        get: operations["priceChangeOne"];
+    };
+    "/api/price-changes/{id}/application": {
+        post: operations["priceChangeApply"];
+    };
+    "/api/price-changes/{id}/lines": {
+        get: operations["priceChangeLines"];
+    };
+    "/api/price-changes/{id}/reversal": {
+        post: operations["priceChangeUndo"];
+    };
     "/api/products": {
         get: operations["productSearch"];
         post: operations["productAdd"];
@@ -2381,6 +2397,10 @@ export interface components {
             clientDataJSON: string;
             name: string;
         };
+        NewPriceChange: {
+            ids: string[];
+            rule: components["schemas"]["PriceRule"];
+        };
         NewProduct: {
             abv?: number;
             adManagerEmail?: string;
@@ -2722,6 +2742,14 @@ export interface components {
             content: components["schemas"]["PastEntry"][];
             page: components["schemas"]["Page"];
         };
+        PageOfPriceChange: {
+            content: components["schemas"]["PriceChange"][];
+            page: components["schemas"]["Page"];
+        };
+        PageOfPriceChangeLine: {
+            content: components["schemas"]["PriceChangeLine"][];
+            page: components["schemas"]["Page"];
+        };
         PageOfRefund: {
             content: components["schemas"]["Refund"][];
             page: components["schemas"]["Page"];
@@ -2939,6 +2967,38 @@ export interface components {
             state: "ORDER_PENDING" | "CHECK_COUPON" | "CHECK_STOCK" | "AWAIT_STOCK" | "APPLY_COUPON" | "ORDER_COMPLETED" | "COMMIT_STOCK" | "ORDER_PAID" | "ROLLBACK_COMMIT" | "ROLLBACK_COUPON" | "ROLLBACK_STOCK" | "ORDER_CANCELED";
             undoesThen: string[];
             version: number;
+        };
+        PriceChange: {
+            appliedAt?: string;
+            appliedBy?: string;
+            changed: number;
+            createdAt: string;
+            createdBy: string;
+            id: string;
+            kept: number;
+            leftOut: number;
+            rule: components["schemas"]["PriceRule"];
+            status: "PREVIEW" | "APPLIED" | "UNDONE";
+            undone: number;
+            undoneAt?: string;
+            undoneBy?: string;
+        };
+        PriceChangeLine: {
+            currentPrice?: number;
+            inSale: boolean;
+            newPrice?: number;
+            oldPrice: number;
+            outcome: "PLANNED" | "UNCHANGED" | "TOO_LOW" | "TOO_HIGH" | "APPLIED" | "CHANGED_MEANWHILE" | "UNDONE" | "KEPT";
+            productId: string;
+            status?: "DRAFT" | "PUBLISHED" | "ARCHIVED";
+            title: components["schemas"]["LocalizedText"];
+        };
+        PriceRule: {
+            amount?: number;
+            ending?: number;
+            perBottle?: boolean;
+            percent?: number;
+            roundTo?: number;
         };
         Problem: {
             code: string;
@@ -7120,6 +7180,108 @@ export interface operations {
             200: {
                 content: {
                     "application/json": components["schemas"]["OrderView"][];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    priceChangeList: {
+        parameters: {
+            query?: {
+                page?: number;
+                size?: number;
+                after?: string | null;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["PageOfPriceChange"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    priceChangePreview: {
+        parameters: {
+            header?: {
+                "Idempotency-Key"?: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewPriceChange"];
+            };
+        };
+        responses: {
+            201: {
+                content: {
+                    "application/json": components["schemas"]["PriceChange"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    priceChangeOne: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["PriceChange"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    priceChangeApply: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["PriceChange"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    priceChangeLines: {
+        parameters: {
+            query?: {
+                page?: number;
+                size?: number;
+                after?: string | null;
+            };
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["PageOfPriceChangeLine"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    priceChangeUndo: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["PriceChange"];
                 };
             };
             default: components["responses"]["Problem"];

@@ -3,7 +3,7 @@ import { number } from "./format";
 import { language, localized, translationOf, translations } from "./language";
 
 /** A stored title ends in a size such as "1.5 L", which French writes with a comma. */
-const withLocalSize = (title: string) =>
+export const withLocalSize = (title: string) =>
   title.replace(/\d\.\d+(?= L$)/, (litres) => number(+litres));
 
 /** Returns the title that product-service builds from producer, name, vintage and size. */

@@ -36,6 +36,8 @@ import { ReturnsPage } from "./order/ReturnsPage";
 import { SagasPage } from "./order/SagasPage";
 import { TransfersPage } from "./order/TransfersPage";
 import paths from "./paths.json";
+import { PriceChangePage } from "./prices/PriceChangePage";
+import { PriceChangesPage } from "./prices/PriceChangesPage";
 import { EventPage } from "./release/EventPage";
 import { EventsPage } from "./release/EventsPage";
 import { ChangePlanPage, NewPlanPage } from "./release/PlanPage";
@@ -92,6 +94,8 @@ const pages: Record<keyof typeof paths, [partOf: Area, Page: ComponentType<any>]
   stock: ["stock", StockPage],
   wine: ["stock", WinePage],
   newWine: ["newWine", NewWinePage],
+  priceChanges: ["priceChanges", PriceChangesPage],
+  priceChange: ["priceChanges", PriceChangePage],
   wineImport: ["wineImport", WineImportPage],
   counter: ["counter", CounterPage],
   stockFile: ["stockFile", StockFilePage],

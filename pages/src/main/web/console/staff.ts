@@ -26,6 +26,7 @@ const MENU = {
     stock: ["GET /api/products/{id}/stock"],
     stockFile: ["POST /api/products/stock-updates/files"],
     newWine: ["POST /api/products"],
+    priceChanges: ["GET /api/price-changes"],
     wineImport: ["POST /api/products/imports/jobs"],
     wineTerms: ["PUT /api/products/terms/own"],
   },

@@ -13,6 +13,7 @@ import { titleOf } from "../../common/wineTexts";
 import { messages } from "../../messages";
 import { showOutcome } from "../Outcome";
 import paths from "../paths.json";
+import { ChangePrices } from "../prices/ChangePrices";
 import { Rows, useSearch } from "../Rows";
 import { mayCall } from "../staff";
 import { text } from "../text";
@@ -134,7 +135,7 @@ export function WineList({ search }: { search: WineSearch }) {
         }
       />
       {selected.length > 0 && (
-        <form class="row selection" onSubmit={apply}>
+        <div class="row selection">
           <strong>{words.selected({ count: selected.length })}</strong>
           {selected.length < total && (
             <button
@@ -146,7 +147,7 @@ export function WineList({ search }: { search: WineSearch }) {
               {words.selectAll({ count: total })}
             </button>
           )}
-          <div class="field">
+          <form class="field" onSubmit={apply}>
             <select class="input" name="change" aria-label={words.choose} required>
               <option value="">{words.choose}</option>
               {Object.entries(words.changes).map(([value, label]) => (
@@ -156,12 +157,13 @@ export function WineList({ search }: { search: WineSearch }) {
             <button class="button" aria-disabled={isBusy}>
               {words.apply}
             </button>
-          </div>
+          </form>
+          {mayCall("POST /api/price-changes") && <ChangePrices ids={selected} />}
           <button class="link" type="button" onClick={() => setSelected([])}>
             {words.clear}
           </button>
           <Failure of={problem} />
-        </form>
+        </div>
       )}
     </>
   );

@@ -106,6 +106,7 @@ class RoutesIT {
         "POST,   /api/sagas/1/resume,                     order-orchestrator",
         "GET,    /api/notifications,                      notification-service",
         "POST,   /api/notifications/1/resend,             notification-service",
+        "GET,    /api/price-changes,                      product-service",
         "GET,    /api/replenishments,                     product-service",
         "POST,   /api/ses/notifications,                  notification-service",
         "GET,    /api/dead-letters,                       order-orchestrator",

@@ -30,6 +30,10 @@ public interface ProductProblem {
     Problem TOO_MANY_PHOTOS = new Problem("TOO_MANY_PHOTOS", 409, "The wine has too many photos");
     Problem IMPORT_RUNNING =
             new Problem("IMPORT_RUNNING", 409, "Another import of wines is running");
+    Problem PRICE_CHANGE_NOT_FOUND =
+            new Problem("PRICE_CHANGE_NOT_FOUND", 404, "Price change not found");
+    Problem PRICE_CHANGE_NOT_APPLIED =
+            new Problem("PRICE_CHANGE_NOT_APPLIED", 409, "The price change is only a preview");
     Problem BAD_SIGNATURE = new Problem("BAD_SIGNATURE", 401, "The signature is invalid");
 
     static ProblemException importRunning() {

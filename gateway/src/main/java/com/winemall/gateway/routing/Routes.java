@@ -98,7 +98,8 @@ class Routes {
         add(PRODUCT_SERVICE, EXPORT, "/api/products/stock-updates/files/**");
         add(PRODUCT_SERVICE, OPERATIONS, "/api/products/stock-updates");
         add(PRODUCT_SERVICE, ORDINARY, "/api/products/**", "/api/factory/**");
-        add(PRODUCT_SERVICE, ORDINARY, "/api/replenishments/**");
+        add(PRODUCT_SERVICE, EXPORT, Routes::isPost, "/api/price-changes/**");
+        add(PRODUCT_SERVICE, ORDINARY, "/api/price-changes/**", "/api/replenishments/**");
         add(COUPON_SERVICE, ORDINARY, "/api/coupon-campaigns/**", "/api/coupons/**");
         add(USER_SERVICE, HASHING, Routes::isPost, "/api/users", "/api/auth/login");
         add(USER_SERVICE, HASHING, Routes::isPost, SESSION, SESSION + "/link");

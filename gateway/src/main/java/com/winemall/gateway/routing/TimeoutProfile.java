@@ -34,7 +34,7 @@ public enum TimeoutProfile {
     OPERATIONS(Duration.ofSeconds(15)),
     AUDIT(Duration.ofSeconds(55)),
     /// Downloads of files with any number of rows, which take as long as the client needs to read
-    /// them, and uploads of lists with thousands of wines.
+    /// them, and uploads and changes of thousands of wines.
     EXPORT(Duration.ofMinutes(10)),
     /// The public logs of sales. The list of a large ballot takes minutes on a phone, so these
     /// downloads wait in a queue of their own.

@@ -15,8 +15,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.Gatherers;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.dao.DuplicateKeyException;
+import org.springframework.jdbc.core.RowCallbackHandler;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 import org.springframework.transaction.annotation.Propagation;
@@ -25,6 +28,10 @@ import org.springframework.transaction.annotation.Transactional;
 /// Adds and changes products.
 @Repository
 public class Products {
+
+    /// Each changed row also writes the search indexes. On a busy server, one statement for
+    /// thousands of rows could take longer than the connection's timeout.
+    private static final int PRICES_PER_STATEMENT = 200;
 
     private final CatalogueEntries entries;
     private final EntityManager entityManager;
@@ -111,6 +118,37 @@ public class Products {
                         .toList(),
                 now);
         events.publishEvent(new ProductsStored(changes, false, indexing));
+    }
+
+    /// Gives other prices to products that the caller has locked. Unlike [#changeAll], it loads no
+    /// entities, so that one transaction can change thousands.
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void changePrices(Map<ProductId, Long> prices, Instant now) {
+        prices.entrySet().stream()
+                .gather(Gatherers.windowFixed(PRICES_PER_STATEMENT))
+                .forEach(batch -> storePrices(batch, now));
+    }
+
+    private void storePrices(List<Map.Entry<ProductId, Long>> prices, Instant now) {
+        Map<ProductId, Long> endedPrices = new HashMap<>();
+        jdbc.sql(
+                        """
+                        update product p set price = next.price, updated_at = :now
+                        from unnest(:ids::uuid[], :prices::bigint[]) next (id, price)
+                        join product ended on ended.id = next.id
+                        where p.id = next.id
+                        returning p.id, ended.price
+                        """)
+                .param("ids", texts(prices, Map.Entry::getKey))
+                .param("prices", texts(prices, Map.Entry::getValue))
+                .param("now", utc(now))
+                .query(
+                        (RowCallbackHandler)
+                                row ->
+                                        endedPrices.put(
+                                                new ProductId(row.getObject("id", UUID.class)),
+                                                row.getLong("price")));
+        formerPrices.add(endedPrices, now);
     }
 
     /// Writes the rows at once, because the SQL that follows reads them or refers to them.

@@ -65,6 +65,7 @@ class ConsoleIT extends ConsoleTest {
                     "/console/announcements",
                     "/console/stock",
                     "/console/new-wine",
+                    "/console/price-changes",
                     "/console/wine-import",
                     "/console/counter",
                     "/console/till-file",
@@ -146,6 +147,9 @@ class ConsoleIT extends ConsoleTest {
                                 true));
         merchant.post("/api/webhooks/" + webhook + "/tests", Map.of());
         merchant.post("/api/staff", Map.of("email", newColleague(), "role", "CELLAR"));
+        var increase = Map.of("ids", List.of(wine.id()), "rule", Map.of("percent", 5));
+        var priceChange = merchant.post("/api/price-changes", increase).get("id").asString();
+        merchant.post("/api/price-changes/" + priceChange + "/application", Map.of());
         merchant.read("/api/audit?onlyChanges=true");
         var withIds =
                 Stream.of(
@@ -159,6 +163,7 @@ class ConsoleIT extends ConsoleTest {
                         "/console/events/" + release.id(),
                         "/console/events/" + closed.id(),
                         "/console/stock/" + wine.id(),
+                        "/console/price-changes/" + priceChange,
                         "/console/webhooks/" + webhook);
         return Stream.concat(withIds, PAGES.stream()).toList();
     }

@@ -1,0 +1,8 @@
+/// Raises or lowers the prices of many wines together, with a preview and an undo. Begin with
+/// `PriceChanges`.
+@ApplicationModule(allowedDependencies = "catalogue")
+@NullMarked
+package com.winemall.product.prices;
+
+import org.jspecify.annotations.NullMarked;
+import org.springframework.modulith.ApplicationModule;
