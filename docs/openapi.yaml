@@ -378,6 +378,38 @@ paths:
       - 409 WRONG_STATUS
       x-roles:
       - ADMIN
+  /api/allocations/{id}/story:
+    get:
+      description: |-
+        The answer has the merchant's `text` and `picture`, if there are any.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `EVENT_NOT_FOUND`.
+      operationId: storyOfAllocation
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/EventStory"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Get the story of an allocation
+      tags:
+      - Story
+      x-problem-codes:
+      - 404 EVENT_NOT_FOUND
+      x-roles:
+      - ADMIN
   /api/announcements:
     get:
       description: |-
@@ -2900,7 +2932,7 @@ paths:
   /api/events:
     get:
       description: |-
-        Allocations are not listed. `GET /api/events/{id}` explains the fields.
+        The release or ballot that was planned last comes first. With `current=true`, the list has only those that are planned or open. Allocations are not listed. `GET /api/events/{id}` explains the fields.
 
         **Roles:** none; the call needs no token.
 
@@ -2931,6 +2963,12 @@ paths:
           - string
           - "null"
           format: uuid
+      - in: query
+        name: current
+        required: false
+        schema:
+          type: boolean
+          default: false
       responses:
         "200":
           content:
@@ -2952,6 +2990,7 @@ paths:
 
         - `tiers` open one after the other. A tier is for a grade or for a group, and the last tier is for all customers. A tier whose group does not exist has no customers. A tier can sell `quantity` units until the next one opens.
         - `paymentWindow` is the time to pay for units from the waitlist or from an allocation request. It is an ISO 8601 duration of up to `P30D`, and the shop's default is `PT24H`. A window of an hour or more that would end between 22:00 and 9:00 ends at 9:00 instead.
+        - `story` is the body of `PUT /api/events/{id}/story`.
         - `waysToPay` narrows the shop's payment methods, unless that would leave a customer none.
         - `safeguards` work against scripts. `lotteryWindow` is from `PT1S`, the default, to `PT10M`. `confirmedBefore` admits accounts whose address was confirmed or imported before that time, and `boughtBefore: true` admits customers who paid for an order before the event was planned, unless all of that money has gone back. If both are set, a customer has to meet only one of them. With `reviewed: true`, related orders get the hold `REVIEW`.
 
@@ -4552,6 +4591,75 @@ paths:
       x-problem-codes:
       - 403 ADULT_CHECK_REQUIRED
       - 404 EVENT_NOT_FOUND
+  /api/events/{id}/story:
+    get:
+      description: |-
+        The answer has the merchant's `text` and `picture`, if there are any. The picture is at `/api/shop/pictures/{name}`. An allocation gets `EVENT_NOT_FOUND`, because its story is only for the customers on its list, who find it in `GET /api/allocations/me`.
+
+        **Roles:** none; the call needs no token.
+
+        **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `EVENT_NOT_FOUND`.
+      operationId: storyOfRelease
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/EventStory"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      security: []
+      summary: Get the story of a release or a ballot
+      tags:
+      - Story
+      x-problem-codes:
+      - 403 ADULT_CHECK_REQUIRED
+      - 404 EVENT_NOT_FOUND
+    put:
+      description: |-
+        The story of a release, a ballot or an allocation can change at any time. `text` has up to 2,000 characters in each language, and `picture` is a name from `POST /api/settings/pictures`. A field that is absent is removed.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 404 `EVENT_NOT_FOUND`.
+      operationId: storyReplace
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/StoryForm"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/EventStory"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Replace the story of a sale event
+      tags:
+      - Story
+      x-problem-codes:
+      - 404 EVENT_NOT_FOUND
+      x-roles:
+      - ADMIN
   /api/events/{id}/winners:
     get:
       description: |-
@@ -11545,7 +11653,7 @@ paths:
   /api/settings/pictures:
     post:
       description: |-
-        The body is a JPEG or PNG file of at most 4 million pixels. The `name` of the answer is for `logo` or `picture` in the section `look`.
+        The body is a JPEG or PNG file of at most 4 million pixels. The `name` of the answer is for `logo` or `picture` in the section `look`, or for `picture` in the story of a sale event.
 
         **Roles:** `ADMIN`.
 
@@ -11567,7 +11675,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Upload a logo or a picture for the first page
+      summary: "Upload a logo, or a picture for the first page or a sale event"
       tags:
       - ShopPicture
       x-problem-codes:
@@ -11917,7 +12025,8 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
       security: []
-      summary: Get the shop's logo or the picture of its first page
+      summary: "Get the shop's logo, or the picture of its first page or of a sale\
+        \ event"
       tags:
       - Shop
   /api/shop/privacy:
@@ -16795,6 +16904,13 @@ components:
       - remaining
       - status
       - waiting
+    EventStory:
+      type: object
+      properties:
+        picture:
+          type: string
+        text:
+          $ref: "#/components/schemas/LocalizedText"
     EventView:
       type: object
       properties:
@@ -18887,6 +19003,8 @@ components:
         startsAt:
           type: string
           format: date-time
+        story:
+          $ref: "#/components/schemas/StoryForm"
         tiers:
           type: array
           items:
@@ -19945,6 +20063,8 @@ components:
           - OPEN
           - GRANTING
           - CLOSED
+        story:
+          $ref: "#/components/schemas/EventStory"
         taken:
           type: integer
           format: int32
@@ -23603,6 +23723,36 @@ components:
       - id
       - licence
       - name
+    StoryForm:
+      type: object
+      properties:
+        picture:
+          type: string
+          maxLength: 80
+          minLength: 0
+        text:
+          $ref: "#/components/schemas/StoryText"
+    StoryText:
+      type: object
+      properties:
+        en:
+          type: string
+          maxLength: 2000
+          minLength: 1
+          pattern: ^\s*\S
+        fr:
+          type: string
+          maxLength: 2000
+          minLength: 1
+          pattern: ^\s*\S
+        ko:
+          type: string
+          maxLength: 2000
+          minLength: 1
+          pattern: ^\s*\S
+      required:
+      - en
+      - ko
     SubscribedProduct:
       type: object
       properties:
@@ -25032,6 +25182,7 @@ x-tagGroups:
 - name: Plan and run a sale event
   tags:
   - Event
+  - Story
   - EventReport
   - CallOff
   - Review

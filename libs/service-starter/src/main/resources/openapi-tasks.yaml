@@ -14,7 +14,7 @@
 - name: Take part in a sale event
   tags: [Entry, Wish, ReleaseReminder]
 - name: Plan and run a sale event
-  tags: [Event, EventReport, CallOff, Review, RelatedEntry]
+  tags: [Event, Story, EventReport, CallOff, Review, RelatedEntry]
 - name: Run an allocation
   tags: [Allocation, List]
 - name: Issue and claim coupons

@@ -22,9 +22,17 @@ export type ChangeProps<Name extends string> = {
   children: ComponentChildren;
 };
 
+/** The line that folds a form out. `state` says what holds now, such as the present address. */
+export const Summary = ({ title, state }: { title: string; state?: string | undefined }) => (
+  <summary>
+    <span>{title}</span> {state && <span class="soft">{state}</span>}
+  </summary>
+);
+
 /** A form for one change, which a customer can fold out. The console uses `Action` instead. */
 export function Change<Name extends string = string>({
   title,
+  state,
   button,
   done,
   isDangerous,
@@ -32,7 +40,7 @@ export function Change<Name extends string = string>({
   isCumulative,
   action,
   children,
-}: ChangeProps<Name> & { isOpen?: boolean }) {
+}: ChangeProps<Name> & { state?: string | undefined; isOpen?: boolean }) {
   const { isBusy, problem, run } = useAction();
   const [isDone, setDone] = useState(false);
   const submit = (event: SubmitEvent) => {
@@ -47,7 +55,7 @@ export function Change<Name extends string = string>({
   };
   return (
     <details open={isOpen}>
-      <summary>{title}</summary>
+      <Summary title={title} state={state} />
       <form class="stack" onSubmit={submit}>
         {children}
         <Failure of={problem} />

@@ -5,6 +5,7 @@ import type { SaleEvent, Wine } from "./api";
 import { now } from "./clock";
 import { Countdown, useSecondsLeft } from "./Countdown";
 import { dayAndTime, longDay, number, time, weekday, money } from "./format";
+import { deadlineText, nextDeadline } from "./nextDeadline";
 import { Bottle } from "./pictures";
 import { Tally } from "./Tally";
 import { openingOf } from "./openingOf";
@@ -26,15 +27,16 @@ type Props = Release & {
 /** The next release, as the shelf and the console's preview show it. */
 export function ReleaseBanner({ event, wine, RemindMe, Heading = "h1" }: Props) {
   const opensAt = openingOf(event);
+  const deadline = nextDeadline(event, opensAt);
   const text = messages.release;
   const title = <span class="name">{wine ? titleOf(wine) : event.name}</span>;
-  const isOpen = event.status !== "SCHEDULED" && opensAt === event.startsAt;
+  const isOpen = deadline.of !== "opening";
   const isSoon = Date.parse(opensAt) - now() < A_WEEK;
   const day = isSoon ? weekday(opensAt) : longDay(opensAt);
   const price = event.price ?? wine?.price;
   const hasList = hasWineList(event);
-  const closesAt = isOpen ? event.ballot?.entriesUntil : undefined;
-  const seconds = useSecondsLeft(closesAt ?? opensAt);
+  const closesAt = deadline.of === "entries" && deadline.at;
+  const seconds = useSecondsLeft(closesAt || opensAt);
 
   return (
     <section class="release-banner" aria-labelledby="release">
@@ -80,7 +82,8 @@ export function ReleaseBanner({ event, wine, RemindMe, Heading = "h1" }: Props) 
                   pack: wine?.packSize ?? 1,
                   isDrawn: isDrawn(event),
                 })}
-            {!hasList && <PerLitre price={price} of={wine} />}
+            {!hasList && <PerLitre price={price} of={wine} />}{" "}
+            {isOpen && !closesAt && deadlineText(deadline)}
           </p>
           <div class="row push">
             {!isOpen && (

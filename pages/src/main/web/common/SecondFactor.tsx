@@ -46,6 +46,7 @@ export function SecondFactor({ isOpen = false, whenOn, onConfirmed }: Props) {
         )}
         {whenOn ?? (
           <Change
+            state={text.on}
             title={text.title}
             button={text.remove}
             isDangerous
@@ -66,6 +67,7 @@ export function SecondFactor({ isOpen = false, whenOn, onConfirmed }: Props) {
 
   return enrolment ? (
     <Change
+      state={text.off}
       title={text.title}
       button={text.confirm}
       isOpen={isOpen}
@@ -89,6 +91,7 @@ export function SecondFactor({ isOpen = false, whenOn, onConfirmed }: Props) {
     </Change>
   ) : (
     <Change
+      state={text.off}
       title={text.title}
       button={text.setUp}
       isOpen={isOpen}

@@ -1,4 +1,5 @@
 import { messages } from "../messages";
+import { apiPath } from "./apiPath";
 import { isDrawn } from "./lottery";
 import type { Api, OwnAllocation, SaleEvent, Wine } from "./api";
 
@@ -8,11 +9,14 @@ import type { Api, OwnAllocation, SaleEvent, Wine } from "./api";
  */
 export type Sales = { release?: SaleEvent | undefined; share?: OwnAllocation | undefined };
 
+/** The releases and ballots that are planned or open. The gateway caches exactly this path. */
+export const CURRENT_SALES = apiPath("/api/events", { current: true, size: 100 });
+
 /**
  * Whether a customer may still get bottles from a release. Even a sold-out release may have a
  * waitlist, or bottles for a later tier.
  */
-const hasChances = ({ status, waitingLine, tiers, ballot }: SaleEvent) =>
+export const hasChances = ({ status, waitingLine, tiers, ballot }: SaleEvent) =>
   ballot?.stage === "DRAWN"
     ? false
     : status === "SOLD_OUT"

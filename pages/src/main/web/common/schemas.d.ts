@@ -34,6 +34,9 @@ export interface paths {
     "/api/allocations/{id}/leftover": {
         put: operations["allocationChoose"];
     };
+    "/api/allocations/{id}/story": {
+        get: operations["storyOfAllocation"];
+    };
     "/api/announcements": {
         get: operations["announcementList"];
         post: operations["announcementCreate"];
@@ -302,6 +305,10 @@ export interface paths {
     };
     "/api/events/{id}/statistics": {
         get: operations["eventReportStatistics"];
+    };
+    "/api/events/{id}/story": {
+        get: operations["storyOfRelease"];
+        put: operations["storyReplace"];
     };
     "/api/events/{id}/winners": {
         get: operations["eventReportWinners"];
@@ -1761,6 +1768,10 @@ export interface components {
             unpaid?: number;
             waiting: number;
         };
+        EventStory: {
+            picture?: string;
+            text?: components["schemas"]["LocalizedText"];
+        };
         EventView: {
             arrivalsPerSecond?: number;
             available?: number;
@@ -2352,6 +2363,7 @@ export interface components {
             quantity?: number;
             safeguards?: components["schemas"]["Safeguards"];
             startsAt: string;
+            story?: components["schemas"]["StoryForm"];
             tiers?: components["schemas"]["Tier"][];
             waitingLine?: boolean;
             waysToPay?: components["schemas"]["WayForm"][];
@@ -2624,6 +2636,7 @@ export interface components {
             productId: string;
             quantity: number;
             status: "OPEN" | "GRANTING" | "CLOSED";
+            story?: components["schemas"]["EventStory"];
             taken: number;
             wished: number;
         };
@@ -3684,6 +3697,15 @@ export interface components {
             licence: string;
             name: components["schemas"]["ShortText"];
         };
+        StoryForm: {
+            picture?: string;
+            text?: components["schemas"]["StoryText"];
+        };
+        StoryText: {
+            en: string;
+            fr?: string;
+            ko: string;
+        };
         SubscribedProduct: {
             productId: string;
         };
@@ -4159,6 +4181,21 @@ export interface operations {
             200: {
                 content: {
                     "application/json": components["schemas"]["AllocationView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    storyOfAllocation: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["EventStory"];
                 };
             };
             default: components["responses"]["Problem"];
@@ -5290,6 +5327,7 @@ export interface operations {
                 page?: number;
                 size?: number;
                 after?: string | null;
+                current?: boolean;
             };
         };
         responses: {
@@ -5929,6 +5967,41 @@ export interface operations {
             200: {
                 content: {
                     "application/json": components["schemas"]["StatisticsView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    storyOfRelease: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["EventStory"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    storyReplace: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["StoryForm"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["EventStory"];
                 };
             };
             default: components["responses"]["Problem"];

@@ -1,8 +1,9 @@
 import type { SaleEvent, Api } from "../common/api";
 import { apiPath } from "../common/apiPath";
 import { now } from "../common/clock";
-import { day, deadline, longDay, money, number, time } from "../common/format";
-import { itemsOf } from "../common/sales";
+import { deadline, longDay, money, number } from "../common/format";
+import { byDeadline, deadlineText } from "../common/nextDeadline";
+import { CURRENT_SALES, itemsOf } from "../common/sales";
 import { useLoaded, type Loaded } from "../common/useLoaded";
 import type { Today } from "./api";
 import { Board } from "./Board";
@@ -24,7 +25,7 @@ const words = text.today;
 /** The first page: what was sold, and what staff have to do. */
 export function TodayPage() {
   const today = useLoaded("/api/today", every(10_000));
-  const events = useLoaded(apiPath("/api/events", { size: 100 }), every(10_000)).data?.content;
+  const events = useLoaded(CURRENT_SALES, every(10_000)).data?.content;
   return (
     <Board
       title={text.areas.overview}
@@ -234,10 +235,7 @@ function LowStock() {
 }
 
 function NextEvents({ events }: { events: SaleEvent[] | undefined }) {
-  const coming = (events ?? [])
-    .filter(({ status }) => status !== "CLOSED")
-    .toSorted((a, b) => a.startsAt.localeCompare(b.startsAt))
-    .slice(0, 3);
+  const coming = byDeadline(events ?? []);
   return (
     <Section
       title={text.nextEvents}
@@ -245,15 +243,11 @@ function NextEvents({ events }: { events: SaleEvent[] | undefined }) {
       aside={may("events") && <a href="/console/events">{text.all}</a>}
     >
       <ul class="stack">
-        {coming.map((event) => (
+        {coming.map(({ event, deadline: next }) => (
           <li class="row">
             {may("events") ? <a href={`/console/events/${event.id}`}>{event.name}</a> : event.name}
             <EventState of={event} />
-            <span>
-              {event.status === "SCHEDULED"
-                ? text.opensAt({ day: day(event.startsAt), at: time(event.startsAt) })
-                : text.closesAt({ day: day(event.endsAt), at: time(event.endsAt) })}
-            </span>
+            <span>{deadlineText(next)}</span>
             <span class="soft">
               {text.leftOf({
                 left: sumOf(itemsOf(event), "remaining"),

@@ -34,6 +34,7 @@ import { titleOf } from "../../common/wineTexts";
 import { Action, MoreActions } from "../Action";
 import { WriteOff } from "../release/WriteOff";
 import { CaseNotice } from "../stock/CaseNotice";
+import { SaleStory } from "../release/SaleStory";
 import { MessageField } from "./MessageField";
 import { AnnounceLink } from "../announcement/AnnounceLink";
 import { CustomerName } from "../customer/CustomerName";
@@ -109,6 +110,7 @@ export function AllocationPage({ id }: { id: string }) {
         )}
         <Summary allocation={it} item={item} reload={reload} />
       </Fragment>
+      <SaleStory of={id} isAllocation />
       <Section
         title={words.list}
         aside={

@@ -9,6 +9,7 @@ import { Board } from "../Board";
 import paths from "../paths.json";
 import { ItemFields, NameAndMinimum } from "../release/ItemFields";
 import { itemOf, typedPlanOf, type TypedPlan } from "../release/plan";
+import { NewStory, storyOf } from "../release/SaleStory";
 import { nameOf } from "../release/useWine";
 import { Section } from "../Section";
 import { SaleMethodFields, methodsOf } from "../settings/PaymentMethodFields";
@@ -40,6 +41,7 @@ export function NewAllocationPage() {
       leftover: leftoverOf(leftover!),
       ...(fields["ways"] && { waysToPay: methodsOf(fields) }),
       ...(message && { message }),
+      story: storyOf(fields),
     });
     go(`${paths.allocations}/${id}`);
   };
@@ -73,6 +75,7 @@ export function NewAllocationPage() {
           <SaleMethodFields />
           <NameAndMinimum form={form} />
           <MessageField />
+          <NewStory isAllocation />
           <Failure of={problem} />
           <div class="row">
             <button class="button primary large" aria-disabled={isBusy}>

@@ -3,6 +3,7 @@ import type { SaleEvent } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { Field, type Fields } from "../../common/Field";
 import { day, money, number, time } from "../../common/format";
+import { deadlineText, nextDeadline } from "../../common/nextDeadline";
 import { itemsOf } from "../../common/sales";
 import { call } from "../../common/session";
 import { useLoaded } from "../../common/useLoaded";
@@ -64,7 +65,7 @@ export function EventItems({ event, reload }: Props) {
 }
 
 function Bottles({ event, item, reload }: ItemProps) {
-  const { id, ballot, startsAt, endsAt, minimumBottles } = event;
+  const { id, ballot, startsAt, minimumBottles } = event;
   const { productId } = item;
   const wine = useWine(productId);
   const counted = useLoaded(
@@ -101,7 +102,7 @@ function Bottles({ event, item, reload }: ItemProps) {
         )}
         {!!minimumBottles && text.offer.minimumIs({ bottles: minimumBottles })}{" "}
         {text.opensAt({ day: day(startsAt), at: time(startsAt) })}{" "}
-        {item.status !== "CLOSED" && text.closesAt({ day: day(endsAt), at: time(endsAt) })}
+        {item.status !== "CLOSED" && deadlineText(nextDeadline({ ...event, status: "OPEN" }))}
       </p>
       <CaseNotice of={wine} />
       {item.missing && <p class="notice danger">{text.missing({ units: item.missing })}</p>}

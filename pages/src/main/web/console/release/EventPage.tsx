@@ -25,6 +25,7 @@ import { RelatedEntries } from "./RelatedEntries";
 import { Board } from "../Board";
 import { ReleaseLink } from "./ReleaseLink";
 import { Reviews } from "./Reviews";
+import { SaleStory } from "./SaleStory";
 import { sumOf } from "./sumOf";
 
 const SECONDS_MAX = 120;
@@ -58,6 +59,7 @@ export function EventPage({ id }: { id: string }) {
       {it.ballot && it.ballot.stage !== "PLANNED" && (
         <RelatedEntries event={it} ballot={it.ballot} />
       )}
+      <SaleStory of={id} />
       {it.status !== "CLOSED" && <ReleaseLink of={id} />}
       {it.status !== "SCHEDULED" && it.safeguards?.reviewed && <Reviews of={id} />}
       {it.status !== "SCHEDULED" && !it.ballot && <Entries of={id} />}

@@ -2,6 +2,7 @@ import { useState } from "preact/hooks";
 import type { SaleEvent } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { Failure } from "../../common/Failure";
+import { fieldsOf, type Fields } from "../../common/Field";
 import { postOnce } from "../../common/postOnce";
 import { useQuery } from "../../common/router";
 import { call } from "../../common/session";
@@ -16,6 +17,7 @@ import { text } from "../text";
 import { changesOf, newItem, planOf, proposedTimes, typedPlanOf, type TypedPlan } from "./plan";
 import { OpenedFields, PlanFields } from "./PlanFields";
 import { PlanPreview } from "./PlanPreview";
+import { NewStory, storyOf } from "./SaleStory";
 import { nameOf, useWine } from "./useWine";
 
 /** Plans a release, or with `?kind=ballot` a ballot. With `?wine=` that wine is already chosen. */
@@ -61,7 +63,7 @@ function Plan({ event, initial }: { event?: SaleEvent; initial: TypedPlan }) {
   const { planned, detail } = isBallot ? text.ballot : text.plan;
   const back = event ? `${paths.events}/${event.id}` : paths.events;
 
-  const save = async () => {
+  const save = async (fields: Fields) => {
     const whole = { ...typed, name: await nameOf(typed) };
     if (event) {
       await call("PATCH", apiPath("/api/events/{id}", { id: event.id }), {
@@ -71,14 +73,15 @@ function Plan({ event, initial }: { event?: SaleEvent; initial: TypedPlan }) {
     } else {
       const { id } = await postOnce("/api/events", {
         ...planOf(whole),
+        story: storyOf(fields),
         ...(isBallot && { kind: typed.kind }),
       });
       goWith(`${paths.events}/${id}`, planned);
     }
   };
   const submit = (submitted: SubmitEvent) => {
-    submitted.preventDefault();
-    void run(save);
+    const fields = fieldsOf(submitted);
+    void run(() => save(fields));
   };
 
   if (event && !wineBefore) return <main id="main" class="page" aria-busy="true" />;
@@ -91,6 +94,7 @@ function Plan({ event, initial }: { event?: SaleEvent; initial: TypedPlan }) {
           ) : (
             <PlanFields form={form} />
           )}
+          {!event && <NewStory />}
         </form>
       </Section>
       <Section title={text.asCustomersWillSee} span={6}>

@@ -1,18 +1,14 @@
 import { useState } from "preact/hooks";
 import type { Api } from "../../common/api";
-import { apiPath } from "../../common/apiPath";
-import { Failure } from "../../common/Failure";
 import { Field, type Fields } from "../../common/Field";
 import { language } from "../../common/language";
-import { call, get } from "../../common/session";
+import { get } from "../../common/session";
 import { shop } from "../../common/shop";
-import { useAction } from "../../common/useAction";
-import { scaled } from "../scaled";
-import { FileField } from "../stock/FileField";
+import { PictureField } from "../PictureField";
 import { text } from "../text";
 import { textOf } from "../textOf";
 import bounds from "./bounds.json";
-import { AllLanguages, Check, Choice, countryOptions, EditButton, type Option } from "./controls";
+import { AllLanguages, Check, Choice, countryOptions, type Option } from "./controls";
 import { LanguageFields, languagesOf } from "./LanguageFields";
 import { SettingField, settingsIn } from "./SettingField";
 import { SettingsBoard, SettingsForm } from "./SettingsForm";
@@ -97,39 +93,15 @@ function LookFields({ look }: { look: Settings["look"] }) {
 
 type PictureProps = { name: "logo" | "picture"; saved: string | undefined; sideMax: number };
 
-/** Uploads a picture at once. Customers see it when the form is saved. */
-function Picture({ name, saved, sideMax }: PictureProps) {
-  const { isBusy, problem, run } = useAction();
-  const [file, setFile] = useState(saved);
-  const label = words.fields.LOOK[name];
-  const upload = async (chosen: File) => {
-    const body = await scaled(chosen, sideMax);
-    const options = { body, headers: { "Content-Type": body.type } };
-    setFile((await call("POST", "/api/settings/pictures", options)).name);
-  };
-  return (
-    <div class="stack" aria-busy={isBusy}>
-      <FileField
-        accept="image/png,image/jpeg,image/webp"
-        label={label}
-        hint={words.pictureHints[name]}
-        onChoose={(chosen) => void run(() => upload(chosen))}
-      />
-      <Failure of={problem} />
-      {file && (
-        <div class="row">
-          <input type="hidden" name={name} value={file} />
-          <img
-            class="shop-picture"
-            src={apiPath("/api/shop/pictures/{name}", { name: file })}
-            alt={label}
-          />
-          <EditButton onClick={() => setFile(undefined)}>{words.removePicture[name]}</EditButton>
-        </div>
-      )}
-    </div>
-  );
-}
+const Picture = ({ name, ...picture }: PictureProps) => (
+  <PictureField
+    {...picture}
+    name={name}
+    label={words.fields.LOOK[name]}
+    hint={words.pictureHints[name]}
+    remove={words.removePicture[name]}
+  />
+);
 
 function MerchantFields({
   merchant,

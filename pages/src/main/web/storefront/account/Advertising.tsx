@@ -30,6 +30,7 @@ export function Advertising({ of: member, reload }: { of: Member; reload: () => 
   return (
     <Change
       title={text.title}
+      state={since ? text.subscribed : text.notSubscribed}
       button={text.save}
       done={text.saved}
       action={async ({ advertising }) => {

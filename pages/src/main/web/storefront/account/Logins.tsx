@@ -1,7 +1,7 @@
 import { useState } from "preact/hooks";
 import type { Api } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
-import { Change } from "../../common/Change";
+import { Change, Summary } from "../../common/Change";
 import { CurrentPassword } from "../../common/CurrentPassword";
 import type { Fields } from "../../common/Field";
 import { date, dayAndTime } from "../../common/format";
@@ -26,7 +26,7 @@ export function Logins({ hasPassword }: { hasPassword: boolean }) {
   if (others.length === 0)
     return (
       <details open={hasEndedOne}>
-        <summary>{text.title}</summary>
+        <Summary title={text.title} state={text.count({ others: 0 })} />
         <p role="status">{text.onlyHere}</p>
       </details>
     );
@@ -36,7 +36,14 @@ export function Logins({ hasPassword }: { hasPassword: boolean }) {
     await reload();
   };
   return (
-    <Change title={text.title} button={text.end} done={text.ended} isCumulative action={end}>
+    <Change
+      title={text.title}
+      state={text.count({ others: others.length })}
+      button={text.end}
+      done={text.ended}
+      isCumulative
+      action={end}
+    >
       <fieldset class="stack">
         <legend>{text.others}</legend>
         {others.map((login) => (

@@ -139,6 +139,7 @@ export function Passkeys({ of: owner }: { of: Member }) {
         <Change
           key={id}
           title={text.named({ name })}
+          state={text.addedOn({ date: date(createdAt) })}
           button={text.remove}
           isDangerous
           action={async (body: Fields<"password">) => {
@@ -146,10 +147,7 @@ export function Passkeys({ of: owner }: { of: Member }) {
             await reload();
           }}
         >
-          <p>
-            {text.addedOn({ date: date(createdAt) })}{" "}
-            {lastUsedAt && text.usedOn({ date: date(lastUsedAt) })}
-          </p>
+          {lastUsedAt && <p>{text.usedOn({ date: date(lastUsedAt) })}</p>}
           {!owner.passwordless && <CurrentPassword name="password" />}
           <p class="soft">{text.logsOutOthers}</p>
         </Change>
@@ -157,6 +155,7 @@ export function Passkeys({ of: owner }: { of: Member }) {
       {canUsePasskeys() && (
         <Change
           title={text.add}
+          state={text.purpose}
           button={text.create}
           done={text.added}
           isOpen={query.has("passkey")}

@@ -1,11 +1,12 @@
-import { useState } from "preact/hooks";
+import type { ComponentChildren } from "preact";
+import { useId, useState } from "preact/hooks";
 import { apiPath } from "../../common/apiPath";
 import { LanguageOptions } from "../../common/LanguageOptions";
 import { shop } from "../../common/shop";
 import { messages } from "../../messages";
 import { accountTexts, loginTexts, orderTexts, providerTexts } from "../../messages/later";
 import type { Order, Api } from "../../common/api";
-import { language, speak } from "../../common/language";
+import { language, ownNames, speak, type Language } from "../../common/language";
 import { call } from "../../common/session";
 import { useLoaded } from "../../common/useLoaded";
 import { Change } from "../../common/Change";
@@ -44,9 +45,10 @@ export function ProfilePage() {
           {text.confirm({ email: member.email })} <ResendLink />
         </p>
       )}
-      <div class="profile">
+      <Group title={text.groups.details}>
         <Change
           title={text.you}
+          state={`${member.name} · ${ownNames[member.localeIsDefault ? language : (member.locale as Language)]}`}
           button={text.save}
           action={async ({ name, locale }) => {
             remember(
@@ -72,9 +74,10 @@ export function ProfilePage() {
             </select>
           </div>
         </Change>
-        {(hasPassword || !member.emailConfirmed) && (
+        {hasPassword || !member.emailConfirmed ? (
           <Change
             title={text.email}
+            state={member.email}
             button={text.changeEmail}
             done={text.emailSent}
             action={(body: Fields<"email" | "password">) =>
@@ -91,10 +94,16 @@ export function ProfilePage() {
             />
             {hasPassword && <CurrentPassword name="password" />}
           </Change>
+        ) : (
+          <SetPassword title={text.email} state={member.email} email={member.email} />
         )}
+        <Advertising of={member} reload={loaded.reload} />
+      </Group>
+      <Group title={text.groups.security}>
         {hasPassword ? (
           <Change
             title={loginTexts.password}
+            state={text.hasPassword}
             button={text.changePassword}
             action={async (body: Fields<"currentPassword" | "password">) => {
               await call("PATCH", ME, { body });
@@ -106,15 +115,21 @@ export function ProfilePage() {
             <p class="soft">{text.logsOutEverywhere}</p>
           </Change>
         ) : (
-          <SetPassword title={loginTexts.password} email={member.email} />
+          <SetPassword
+            title={loginTexts.password}
+            state={text.hasNoPassword}
+            email={member.email}
+          />
         )}
         <Passkeys key={factorChanges} of={member} />
-        <Advertising of={member} reload={loaded.reload} />
         <ProviderLinks hasPassword={hasPassword} />
         {hasPassword && <SecondFactor onConfirmed={() => setFactorChanges(factorChanges + 1)} />}
         <Logins key={`logins ${factorChanges}`} hasPassword={hasPassword} />
+      </Group>
+      <Group title={text.groups.privacy}>
         <Change
           title={text.data}
+          state={text.dataPurpose}
           button={text.saveData}
           done={text.dataSaved}
           action={async () => {
@@ -127,6 +142,7 @@ export function ProfilePage() {
         {hasPassword ? (
           <Change
             title={text.leave}
+            state={text.leavePurpose}
             button={text.leave}
             isDangerous
             action={async (body: Fields<"password">) => {
@@ -139,9 +155,9 @@ export function ProfilePage() {
             <CurrentPassword name="password" />
           </Change>
         ) : (
-          <SetPassword title={text.leave} email={member.email} />
+          <SetPassword title={text.leave} state={text.leavePurpose} email={member.email} />
         )}
-      </div>
+      </Group>
       <div class="row">
         <LogOutButton class="button" label={text.logOut} next="/" />
       </div>
@@ -149,10 +165,20 @@ export function ProfilePage() {
   );
 }
 
+function Group({ title, children }: { title: string; children: ComponentChildren }) {
+  const id = useId();
+  return (
+    <section class="profile" aria-labelledby={id}>
+      <h2 id={id}>{title}</h2>
+      <div>{children}</div>
+    </section>
+  );
+}
+
 /** Offers to set a password to a member who signed up through a login provider. */
-const SetPassword = ({ title, email }: { title: string; email: string }) => (
+const SetPassword = ({ email, ...summary }: { title: string; state: string; email: string }) => (
   <Change
-    title={title}
+    {...summary}
     button={accountTexts.links.forgot.button}
     done={messages.resendLink.done}
     action={() => call("POST", "/api/auth/password-resets", { body: { email } })}

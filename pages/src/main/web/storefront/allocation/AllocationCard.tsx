@@ -6,6 +6,7 @@ import type { OwnAllocation } from "../../common/api";
 import { Failure } from "../../common/Failure";
 import { dayAndTime, money } from "../../common/format";
 import { Label } from "../../common/pictures";
+import { Story } from "../../common/Story";
 import { useLoaded } from "../../common/useLoaded";
 import { Quantity } from "../Quantity";
 import { RequestMore } from "../release/RequestMore";
@@ -24,7 +25,7 @@ type Props = { allocation: OwnAllocation; reload: () => Promise<void> };
 export const AllocationCard = (props: Props & { isBrief?: boolean }) =>
   sharesOf(props.allocation).length > 1 ? <SeveralShares {...props} /> : <OneShare {...props} />;
 
-function OneShare({ allocation, reload }: Props) {
+function OneShare({ allocation, reload, isBrief }: Props & { isBrief?: boolean }) {
   const { eventId, name, productId, price, status, quantity, taken, wished, orders } = allocation;
   const { data: wine } = useLoaded(apiPath("/api/products/{id}", { id: productId }));
   const id = useId();
@@ -50,6 +51,7 @@ function OneShare({ allocation, reload }: Props) {
         {isOpen && allocation.message && (
           <p style={{ whiteSpace: "pre-line" }}>{allocation.message}</p>
         )}
+        {isOpen && !isBrief && <Story of={allocation.story} />}
         {allocation.calledOff ? (
           <Cancelled words={allocation.calledOff} />
         ) : (

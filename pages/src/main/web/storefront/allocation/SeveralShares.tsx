@@ -9,6 +9,7 @@ import { useChoice } from "../offer/choice";
 import { ChoiceBar, OfferedWines } from "../offer/OfferedWines";
 import { useWines } from "../offer/useWines";
 import { AllocationRequests } from "../offer/AllocationRequests";
+import { Story } from "../../common/Story";
 import { useShare } from "./useShare";
 
 const text = releaseTexts.allocation;
@@ -35,6 +36,7 @@ export function SeveralShares({ isBrief, ...props }: Props & { isBrief?: boolean
         <p class="soft">{name}</p>
       </header>
       {status === "OPEN" && message && <p style={{ whiteSpace: "pre-line" }}>{message}</p>}
+      {status === "OPEN" && !isBrief && <Story of={props.allocation.story} />}
       {[...unpaid].map((orderId) => (
         <p key={orderId}>
           {offerTexts.unpaid} <a href={`/orders/${orderId}`}>{text.pay}</a>

@@ -86,6 +86,7 @@ export function Ballot(props: OfferProps & { ballot: BallotView }) {
         </button>
         <LeaveQueue place={ownPath} reload={afterWithdrawal} text={text} />
       </BallotStatus>
+      {props.story}
       <OfferedWines items={items} choice={isChoosing ? choice : undefined}>
         {(item) => <Lot item={item} entry={entry} />}
       </OfferedWines>

@@ -1,4 +1,4 @@
-import type { ComponentType } from "preact";
+import type { ComponentChildren, ComponentType } from "preact";
 import type { SaleEvent, Wine } from "../../common/api";
 import type { Item } from "../../common/sales";
 import type { Offered } from "./choice";
@@ -9,6 +9,7 @@ export type OfferProps = {
   event: SaleEvent;
   items: OfferItem[];
   reload: () => Promise<void>;
+  story: ComponentChildren;
   /** The button that asks for a reminder. It is passed in, because it loads the later code. */
   RemindMe: ComponentType<{ event: SaleEvent; wine: Wine | undefined }>;
 };

@@ -87,6 +87,7 @@ export function SeveralWines(props: OfferProps) {
       )}
       {mayHaveLot && entry?.outcome !== "ADMITTED" && <LotReceipt event={event.id} />}
       <Tiers event={event} pack={1} />
+      {props.story}
       {event.status === "CLOSED" && <ReceiptCheck event={event} />}
     </>
   );

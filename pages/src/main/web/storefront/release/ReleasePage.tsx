@@ -1,3 +1,4 @@
+import type { ComponentChildren } from "preact";
 import { useRef } from "preact/hooks";
 import { apiPath } from "../../common/apiPath";
 import { messages } from "../../messages";
@@ -6,6 +7,7 @@ import { now } from "../../common/clock";
 import { number, money } from "../../common/format";
 import { Page } from "../../common/Page";
 import { Bottle } from "../../common/pictures";
+import { Story } from "../../common/Story";
 import { useLoaded } from "../../common/useLoaded";
 import { descriptionOf, titleOf } from "../../common/wineTexts";
 import { Unloaded } from "../Unloaded";
@@ -33,12 +35,15 @@ function pace(event: SaleEvent) {
 export function ReleasePage({ id }: { id: string }) {
   const loaded = useLoaded(apiPath("/api/events/{id}", { id }), pace, true);
   const event = loaded.data;
+  const story = <Story of={useLoaded(apiPath("/api/events/{id}/story", { id })).data} />;
   if (!event) return <Unloaded loaded={loaded} />;
-  if (!hasWineList(event)) return <OneWine event={event} reload={loaded.reload} />;
-  return <LaterPage name="offer" params={{ event, reload: loaded.reload, RemindMe }} />;
+  if (!hasWineList(event)) return <OneWine event={event} reload={loaded.reload} story={story} />;
+  return <LaterPage name="offer" params={{ event, reload: loaded.reload, story, RemindMe }} />;
 }
 
-function OneWine({ event, reload }: { event: SaleEvent; reload: () => Promise<void> }) {
+type Props = { event: SaleEvent; reload: () => Promise<void>; story: ComponentChildren };
+
+function OneWine({ event, reload, story }: Props) {
   const product = useLoaded(apiPath("/api/products/{id}", { id: event.productId }));
   const wine = product.data;
   const results = useLoaded(
@@ -94,6 +99,7 @@ function OneWine({ event, reload }: { event: SaleEvent; reload: () => Promise<vo
           {results.data && later && later !== "failed" && (
             <later.Aftermath pack={wine.packSize} event={event} data={results.data} />
           )}
+          {story}
           <section class="stack" aria-labelledby="about">
             <h2 id="about">{messages.wine.about}</h2>
             {descriptionOf(wine) && <p>{descriptionOf(wine)}</p>}

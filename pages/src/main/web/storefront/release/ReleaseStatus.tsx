@@ -123,10 +123,10 @@ function Status({
       <StatusPanel title={text.lottery.isOpen({ at: time(opensAt) })}>
         <Countdown seconds={secondsLeft} />
         <Failure of={problem} />
+        {choice}
         <button class="button primary huge" type="button" aria-disabled={isBusy} onClick={take}>
           {isLoggedIn() ? text.lottery.enter : messages.layout.signIn}
         </button>
-        {choice}
         <p class="soft">
           {text.lottery.sameChance({ price: money(total), canPayOffline })} {delivery.note}
         </p>
@@ -155,12 +155,12 @@ function Status({
   return (
     <StatusPanel title={text.isOpen}>
       <Failure of={problem} />
+      {choice}
       <button class="button primary huge" type="button" aria-disabled={isBusy} onClick={take}>
         {isLoggedIn()
           ? text.take({ count: quantity, pack: wine.packSize })
           : messages.layout.signIn}
       </button>
-      {choice}
       <Tally count={event.remaining} of={event.quantity} />
       <p class="soft">
         {text.oneClick({ price: money(total), canPayOffline })} {delivery.note}
@@ -177,10 +177,10 @@ function Before({ event, wine, seconds, choice }: BeforeProps) {
   return (
     <StatusPanel title={text.opens({ date: longDay(event.startsAt), at: start })}>
       <Countdown seconds={seconds} />
+      {choice}
       <button class="button primary large" type="button" aria-disabled="true">
         {text.opensAt({ at: start })}
       </button>
-      {choice}
       <Checklist event={event} />
       <div class="row">
         <RemindMe event={event} wine={wine} />

@@ -3,25 +3,29 @@ import { messages } from "../../messages";
 import { ballotTexts, releaseTexts } from "../../messages/later";
 import type { SaleEvent } from "../../common/api";
 import { longDay, time, money } from "../../common/format";
+import { byDeadline, deadlineText, type Deadline } from "../../common/nextDeadline";
+import { openingOf } from "../../common/openingOf";
 import { Page } from "../../common/Page";
 import { Label } from "../../common/pictures";
 import { useLoaded } from "../../common/useLoaded";
 import { Unloaded } from "../Unloaded";
 import { titleOf } from "../../common/wineTexts";
 import { PerLitre } from "../../common/Price";
-import { hasWineList, summaryOf, itemsOf } from "../../common/sales";
+import { CURRENT_SALES, hasWineList, summaryOf, itemsOf } from "../../common/sales";
 
 /** All sale events, the next one first. */
 export function ReleasesPage() {
   const loaded = useLoaded(apiPath("/api/events", { size: 100 }), () => 30_000);
+  const current = useLoaded(CURRENT_SALES, () => 30_000);
   if (!loaded.data) return <Unloaded loaded={loaded} />;
+  if (!current.data) return <Unloaded loaded={current} />;
   const text = releaseTexts.releases;
-  const byStart = loaded.data.content.toSorted((a, b) => a.startsAt.localeCompare(b.startsAt));
-  const isOver = ({ status }: SaleEvent) => status === "CLOSED";
-  const events = [
-    ...byStart.filter((event) => !isOver(event)),
-    ...byStart.filter(isOver).toReversed(),
-  ];
+  const coming = byDeadline(current.data.content, openingOf);
+  const ended = loaded.data.content
+    .filter(({ id }) => !coming.some(({ event }) => event.id === id))
+    .filter(({ status }) => status === "CLOSED")
+    .sort((a, b) => b.startsAt.localeCompare(a.startsAt));
+  const events = [...coming, ...ended.map((event) => ({ event }))];
   return (
     <Page title={text.title} class="account stack">
       <h1>{text.title}</h1>
@@ -30,8 +34,8 @@ export function ReleasesPage() {
       </p>
       {events.length === 0 && <p>{text.none}</p>}
       <ul class="lines">
-        {events.map((event) => (
-          <Row key={event.id} event={event} />
+        {events.map((row) => (
+          <Row key={row.event.id} {...row} />
         ))}
       </ul>
     </Page>
@@ -46,7 +50,7 @@ const LOOKS = {
   CLOSED: "ended",
 } satisfies Record<SaleEvent["status"], string>;
 
-function Row({ event }: { event: SaleEvent }) {
+function Row({ event, deadline }: { event: SaleEvent; deadline?: Deadline }) {
   const { data: wine, problem } = useLoaded(apiPath("/api/products/{id}", { id: event.productId }));
   const hasList = hasWineList(event);
   if (problem?.code === "PRODUCT_NOT_FOUND" && itemsOf(event).length === 1) return null;
@@ -59,7 +63,9 @@ function Row({ event }: { event: SaleEvent }) {
           {wine && !hasList ? titleOf(wine) : event.name}
         </a>
         <p class="soft">
-          {longDay(event.startsAt)} {time(event.startsAt)},{" "}
+          {deadline
+            ? deadlineText(deadline)
+            : `${longDay(event.startsAt)} ${time(event.startsAt)},`}{" "}
           {hasList
             ? summaryOf(event)
             : messages.units({ count: event.quantity, pack: wine?.packSize ?? 1 })}

@@ -1,7 +1,6 @@
 import { useEffect, useRef } from "preact/hooks";
 import { apiPath, entered } from "../../common/apiPath";
 import { messages } from "../../messages";
-import type { SaleEvent } from "../../common/api";
 import { now } from "../../common/clock";
 import { time } from "../../common/format";
 import { Page } from "../../common/Page";
@@ -14,14 +13,14 @@ import { Filters, searchOf } from "./Filters";
 import { ProductCard } from "../../common/ProductCard";
 import { ReleaseBanner } from "../../common/ReleaseBanner";
 import { Welcome } from "./Welcome";
-import { salesOf } from "../../common/sales";
+import { FurtherSales } from "./FurtherSales";
+import { byDeadline } from "../../common/nextDeadline";
+import { openingOf } from "../../common/openingOf";
+import { CURRENT_SALES, hasChances, salesOf } from "../../common/sales";
 import { Pagination } from "../../common/Pagination";
 import { RemindMe } from "../release/RemindMe";
 
 const everyHalfMinute = () => 30_000;
-
-/** A ballot takes entries for weeks, and must not hide the releases that open in that time. */
-const dueAt = ({ ballot, startsAt }: SaleEvent) => ballot?.entriesUntil ?? startsAt;
 
 /**
  * Whether the visitor is searching. It stays true while an emptied search field has the focus, so
@@ -36,7 +35,7 @@ function useSearching(query: URLSearchParams) {
 }
 
 /**
- * Shows the next release and all wines. During a search, which is kept in the URL, the results come
+ * Shows the current sales and all wines. During a search, which is kept in the URL, the results come
  * first.
  */
 export function ShelfPage() {
@@ -46,13 +45,13 @@ export function ShelfPage() {
     apiPath("/api/products", { ...searchOf(query), ...entered(query, ["page"]) }),
     everyHalfMinute,
   );
-  const events = useLoaded("/api/events", everyHalfMinute);
-  const releases = (events.data?.content ?? [])
-    .filter(({ status }) => status !== "CLOSED")
-    .sort((a, b) => dueAt(a).localeCompare(dueAt(b)));
-  const first = releases.find(({ status, ballot }) =>
-    ballot ? ["PLANNED", "ENTERING"].includes(ballot.stage) : status !== "SOLD_OUT",
-  );
+  const events = useLoaded(CURRENT_SALES, everyHalfMinute);
+  const releases = events.data?.content ?? [];
+  const sales = byDeadline(releases.filter(hasChances), openingOf);
+  const first = sales.find(
+    ({ event, deadline }) => event.status !== "SOLD_OUT" && deadline.of !== "draw",
+  )?.event;
+  const further = isSearching ? [] : sales.filter(({ event }) => event !== first);
   const listed = wines.data?.content.find(({ id }) => id === first?.productId);
   const released = useLoaded(
     first && wines.data && !listed
@@ -89,6 +88,7 @@ export function ShelfPage() {
       {hasCards && typeof later === "object" && <later.OpenAllocations {...allocations} />}
       {!isSearching && <Welcome />}
       {next && <ReleaseBanner RemindMe={RemindMe} event={next} wine={wineOfNext} />}
+      {further.length > 0 && <FurtherSales sales={further} wines={content} />}
       <section class="stack wide" aria-labelledby="wines">
         <Filters>
           <Heading id="wines">{text.count({ wines: page.totalElements })}</Heading>

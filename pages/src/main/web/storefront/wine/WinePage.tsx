@@ -4,7 +4,7 @@ import { Availability } from "../../common/Availability";
 import { Page } from "../../common/Page";
 import { Bottle, sizeOf } from "../../common/pictures";
 import { Price } from "../../common/Price";
-import { salesOf } from "../../common/sales";
+import { CURRENT_SALES, salesOf } from "../../common/sales";
 import { isLoggedIn } from "../../common/session";
 import { useLoaded, type Loaded } from "../../common/useLoaded";
 import { descriptionOf, originOf, titleOf } from "../../common/wineTexts";
@@ -28,7 +28,7 @@ const isAwaited = ({ data, problem, isAway }: Loaded<unknown>) => !data && !prob
 export function WinePage({ id }: { id: string }) {
   const loaded = useLoaded(apiPath("/api/products/{id}", { id }), everyTenSeconds);
   const wine = loaded.data;
-  const events = useLoaded(apiPath("/api/events", { size: 100 }), everyHalfMinute);
+  const events = useLoaded(CURRENT_SALES, everyHalfMinute);
   const allocations = useLoaded(isLoggedIn() ? "/api/allocations/me" : undefined);
   const { release, share } = wine ? salesOf(wine, events.data?.content, allocations.data) : {};
   const isSoldOut = wine?.available === 0 && wine.forSale && !release && !isAwaited(events);

@@ -31,6 +31,7 @@ class AuthenticationIT {
                 "/api/events",
                 "/api/events/1",
                 "/api/events/1/statistics",
+                "/api/events/1/story",
                 "/api/events/1/admissions",
                 "/api/events/1/outcomes",
                 "/api/events/receipt-keys",

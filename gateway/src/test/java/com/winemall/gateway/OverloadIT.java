@@ -49,6 +49,8 @@ class OverloadIT {
         assertThat(poll.header("Retry-After")).isEqualTo("2");
         assertThat(OpenPage.status(() -> OpenPage.ofVisitor(port, "/api/live"))).isEqualTo(503);
         assertThat(Client.of(port).get("/basket", BROWSER).status()).isEqualTo(200);
+        var picture = "/api/shop/pictures/" + "0".repeat(32) + ".png";
+        assertThat(Client.of(port).get(picture).status()).isEqualTo(503);
         assertThat(Client.of(port).get("/api/products").status()).isEqualTo(200);
         assertThat(OpenPage.status(() -> OpenPage.ofMember(port, Tokens.of(Client.newCustomer()))))
                 .isEqualTo(101);

@@ -66,7 +66,7 @@ class TellingCustomersIT {
 
     private final ProductId wine = new ProductId(UUID.randomUUID());
     private final List<SaleLookup.Item> items =
-            new ArrayList<>(List.of(new SaleLookup.Item(wine, 70_000L)));
+            new ArrayList<>(List.of(new SaleLookup.Item(wine, 70_000L, null)));
     private final UUID group = UUID.randomUUID();
     private final Instant now = TestClock.now().truncatedTo(ChronoUnit.SECONDS);
 
@@ -147,7 +147,7 @@ class TellingCustomersIT {
         var first = new ProductId(UUID.randomUUID());
         SERVICES.wines.put(
                 first, new WineLookup(first, LocalizedText.of("Chablis"), 40_000, 1, 750, true, 5));
-        items.addFirst(new SaleLookup.Item(first, null));
+        items.addFirst(new SaleLookup.Item(first, null, null));
         var customer = customer();
         subscribe(customer);
 
@@ -317,7 +317,7 @@ class TellingCustomersIT {
                 .accept(MediaType.TEXT_HTML, MediaType.ALL)
                 .exchange()
                 .expectHeader()
-                .valueMatches("Content-Security-Policy", "sandbox; .*frame-ancestors 'self'")
+                .valueMatches("Content-Security-Policy", "sandbox allow-same-origin; .*frame-ancestors 'self'")
                 .expectBody(String.class)
                 .value(html -> assertThat(html).contains("Sixty bottles."));
         call(
@@ -547,7 +547,8 @@ class TellingCustomersIT {
                         false,
                         cancellation != null,
                         soldOut,
-                        cancellation));
+                        cancellation,
+                        null));
     }
 
     private CustomerId customer() {

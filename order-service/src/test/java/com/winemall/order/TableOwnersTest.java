@@ -61,6 +61,7 @@ class TableOwnersTest {
                             "won_order_change",
                             "sale_entry",
                             "sale_decision",
+                            "sale_story",
                             "order_review",
                             "pool",
                             "pool_item",

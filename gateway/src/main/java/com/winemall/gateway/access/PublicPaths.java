@@ -20,6 +20,7 @@ public final class PublicPaths {
                     "/api/events",
                     "/api/events/*",
                     "/api/events/*/statistics",
+                    "/api/events/*/story",
                     "/api/events/*/lots",
                     "/api/events/*/admissions",
                     "/api/events/*/outcomes",

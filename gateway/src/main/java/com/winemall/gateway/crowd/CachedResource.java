@@ -7,11 +7,14 @@ import java.util.stream.Stream;
 
 /// A kind of answer that does not depend on who asks for it.
 enum CachedResource {
-    RELEASES(UpstreamService.ORDER_SERVICE, Audience.CATALOGUE, "/api/events(\\?size=100)?"),
+    RELEASES(
+            UpstreamService.ORDER_SERVICE,
+            Audience.CATALOGUE,
+            "/api/events(\\?(current=true&)?size=100)?"),
     RELEASE(
             UpstreamService.ORDER_SERVICE,
             Audience.CATALOGUE,
-            "/api/events/[\\w-]{1,36}(/statistics)?"),
+            "/api/events/[\\w-]{1,36}(/statistics|/story)?"),
     WINE(UpstreamService.PRODUCT_SERVICE, Audience.CATALOGUE, "/api/products/[\\w-]{1,36}"),
     CAMPAIGNS(
             UpstreamService.COUPON_SERVICE, Audience.CATALOGUE, "/api/coupon-campaigns\\?size=100"),

@@ -7,6 +7,7 @@ import com.winemall.gateway.access.PublicPaths;
 import com.winemall.gateway.server.NettyExchange;
 import com.winemall.gateway.server.RequestFilter;
 import com.winemall.settings.CurrentSettings;
+import com.winemall.settings.Look;
 import com.winemall.settings.Messages;
 import com.winemall.settings.ShopSettings;
 import io.micrometer.core.instrument.Counter;
@@ -89,6 +90,10 @@ class LoadShedding implements RequestFilter {
         var headers = exchange.headers();
         var path = exchange.path();
         if (BACKGROUND.equals(headers.getFirst("Priority")) || path.equals(VISITORS_CONNECTION)) {
+            return Priority.WATCHING;
+        }
+        // The merchant's pictures are only decoration, and are the largest part of a sale's page.
+        if (path.startsWith(Look.PICTURES)) {
             return Priority.WATCHING;
         }
         // Customers pay on these pages, and return to them from the payment provider.

@@ -6,7 +6,7 @@ import java.time.Duration;
 /// shed as soon as one of its limits is exceeded.
 public enum Priority {
     /// Keeping open pages up to date: pushed updates, polls, and the connections of visitors who
-    /// are not logged in.
+    /// are not logged in. The merchant's pictures have this priority, too.
     WATCHING(Duration.ofMillis(100), 50, 200),
     /// Loading a page: its document, what it reads from the catalogue, and a member's connection.
     BROWSING(Duration.ofSeconds(1), 5_000, 1_000),

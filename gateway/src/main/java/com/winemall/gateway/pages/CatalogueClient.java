@@ -16,6 +16,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /// Reads wines and sales for the heads of pages and for the sitemap, as a visitor would.
@@ -47,10 +48,18 @@ class CatalogueClient {
         return one("/api/events/", id);
     }
 
+    /// Returns the story of a release. A page can do without one, so an allocation and a failure
+    /// both give a story without fields.
+    Mono<JsonNode> story(String releaseId) {
+        return parsed(cache.getRecent("/api/events/" + releaseId + "/story", null))
+                .onErrorComplete()
+                .defaultIfEmpty(MissingNode.getInstance());
+    }
+
     /// Returns a release of this wine that is planned or open. Completes empty if there is none,
     /// and fails if the service gives no usable answer.
     Mono<JsonNode> releaseOf(String wineId) {
-        return parsed(cache.getRecent("/api/events?size=" + PAGE_SIZE, null))
+        return parsed(cache.getRecent("/api/events?current=true&size=" + PAGE_SIZE, null))
                 .flatMapIterable(page -> page.path("content").values())
                 .flatMapIterable(CatalogueClient::itemsOf)
                 .filter(release ->

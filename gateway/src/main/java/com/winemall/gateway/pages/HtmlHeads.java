@@ -97,13 +97,7 @@ class HtmlHeads {
         return switch (page) {
             case WINE -> catalogue.wine(address.id()).flatMap(wine -> ofWine(key, address, wine));
             case RELEASE ->
-                    catalogue
-                            .release(address.id())
-                            .flatMap(release ->
-                                    catalogue
-                                            .wine(release.path("productId").asString())
-                                            .map(wine -> ofRelease(key, address, wine, release)))
-                            .map(this::tags);
+                    catalogue.release(address.id()).flatMap(it -> ofRelease(key, address, it));
             default -> Mono.just(tags(head(page, key, address)));
         };
     }
@@ -112,24 +106,49 @@ class HtmlHeads {
     /// them.
     private Mono<String> ofWine(String key, PageAddress address, JsonNode wine) {
         return textOr(wine, "status", "PUBLISHED").equals("PUBLISHED")
-                ? bestOffer(wine).map(offer -> tags(head(key, address, wine, offer, "")))
+                ? bestOffer(wine).map(offer -> tags(head(key, address, wine, offer)))
                 : Mono.just(unlisted());
     }
 
-    /// An offer of several wines has its own name, and neither one price nor one product.
-    private HtmlHead ofRelease(String key, PageAddress address, JsonNode wine, JsonNode release) {
+    private Mono<String> ofRelease(String key, PageAddress address, JsonNode release) {
+        return Mono.zip(
+                catalogue.wine(release.path("productId").asString()),
+                catalogue.story(address.id()),
+                (wine, story) -> tags(ofRelease(key, address, wine, release, story)));
+    }
+
+    /// The story's text and picture take the place of the wine's. An offer of several wines has its
+    /// own name, and neither one price nor one product.
+    private HtmlHead ofRelease(
+            String key, PageAddress address, JsonNode wine, JsonNode release, JsonNode story) {
+        var texts = story.path("text");
+        var picture =
+                story.hasNonNull("picture")
+                        ? Look.PICTURES + story.path("picture").asString()
+                        : picture(wine);
         if (release.path("items").size() < 2) {
-            return head(
-                    key, address, wine, offer(wine, release), dateAndPrice(address, wine, release));
+            var ofWine = head(key, address, wine, offer(wine, release));
+            var text = storyOr(address, texts, ofWine.description());
+            return new HtmlHead(
+                    ofWine.title(),
+                    shortened(dateAndPrice(address, wine, release) + text),
+                    look(),
+                    address,
+                    address.resolve(picture),
+                    ofWine.product());
         }
         var name = release.path("name").asString();
         return new HtmlHead(
                 TEXTS.get(language(address), key + ".title", name),
-                shortened(start(address, release) + " · " + name),
+                shortened(start(address, release) + " · " + storyOr(address, texts, name)),
                 look(),
                 address,
-                address.resolve(picture(wine)),
+                address.resolve(picture),
                 null);
+    }
+
+    private String storyOr(PageAddress address, JsonNode texts, String otherwise) {
+        return textOr(texts, language(address).code(), textOr(texts, "en", otherwise));
     }
 
     private String start(PageAddress address, JsonNode release) {
@@ -172,9 +191,7 @@ class HtmlHeads {
                 null);
     }
 
-    /// @param lead the beginning of the description
-    private HtmlHead head(
-            String key, PageAddress address, JsonNode wine, ObjectNode offer, String lead) {
+    private HtmlHead head(String key, PageAddress address, JsonNode wine, ObjectNode offer) {
         var name = WineTitles.withLocalSize(inLanguage(address, wine, "title"), language(address));
         var description = inLanguage(address, wine, "description");
         if (description.isBlank()) {
@@ -196,7 +213,7 @@ class HtmlHeads {
         product.set("offers", offer.put("url", address.url()));
         return new HtmlHead(
                 TEXTS.get(language(address), key + ".title", name),
-                shortened(lead + description),
+                shortened(description),
                 look(),
                 address,
                 picture,

@@ -22,7 +22,8 @@ import tools.jackson.databind.json.JsonMapper;
 @Component
 class Preloads {
 
-    private static final String RELEASES = "/api/events/";
+    private static final String RELEASE = "/api/events/{id}";
+    private static final String STORY = RELEASE + "/story";
     private static final String CLOSURE = "/api/closure";
     private static final String STORES = "/api/stores";
 
@@ -30,7 +31,7 @@ class Preloads {
     /// has the stores because a winner chooses one right after the click, when the shop is busiest.
     private static final Map<String, List<String>> PATHS =
             Map.ofEntries(
-                    page(HtmlHeads.RELEASE, RELEASES + "{id}", CLOSURE, "/api/fulfilment", STORES),
+                    page(HtmlHeads.RELEASE, RELEASE, STORY, CLOSURE, "/api/fulfilment", STORES),
                     page("/coupons", CLOSURE, "/api/coupon-campaigns?size=100"),
                     page("/login", CLOSURE, "/api/login-providers"),
                     page("/join", CLOSURE, "/api/login-providers"),
@@ -58,11 +59,12 @@ class Preloads {
         if (paths == null) {
             return Mono.just(new HeadFragment("", true));
         }
+        var release = RELEASE.replace("{id}", address.id());
         Set<String> missing = ConcurrentHashMap.newKeySet();
         return Flux.fromIterable(paths)
                 .flatMap(path -> read(path.replace("{id}", address.id()), member, missing))
                 .flatMap(answer ->
-                        answer.path().startsWith(RELEASES)
+                        answer.path().equals(release)
                                 ? winesOf(answer)
                                         .flatMap(wine -> read(wine, member, missing))
                                         .startWith(answer)

@@ -27,7 +27,7 @@ class PublishedFiles {
 
     private static final Upstream OWNER =
             new Upstream(UpstreamService.ORDER_SERVICE, TimeoutProfile.ORDINARY);
-    private static final int FILES_MAX = 16;
+    private static final int FILES_MAX = 32;
     private static final Duration FAILURE_KEPT_FOR = Duration.ofSeconds(1);
 
     /// These requests have no rate limit, so only this many calls run at a time.

@@ -29,7 +29,7 @@ import reactor.core.publisher.Mono;
 @RestController
 class ShopController {
 
-    private static final CacheControl FOREVER =
+    static final CacheControl FOREVER =
             CacheControl.maxAge(Duration.ofDays(365)).cachePublic().immutable();
 
     private final LegalFiles terms;
@@ -105,7 +105,7 @@ class ShopController {
     }
 
     @Operation(
-            summary = "Get the shop's logo or the picture of its first page",
+            summary = "Get the shop's logo, or the picture of its first page or of a sale event",
             description = "The answer can be cached forever. An unknown name gets 404 `NOT_FOUND`.")
     @PermitAll
     @GetMapping(

@@ -32,7 +32,7 @@ class AnnouncementContents {
         if (draft.eventId() != null) {
             return lookups.sale(new SaleId(draft.eventId()))
                     .filter(sale -> !sale.over() && !sale.soldOut())
-                    .map(sale -> content(draft, SaleContents.shown(sale, lookups), announced(sale)))
+                    .map(sale -> content(draft, SaleContents.shown(sale, lookups), sale))
                     .filter(it -> !it.wines().isEmpty());
         }
         var wines =
@@ -69,8 +69,13 @@ class AnnouncementContents {
     }
 
     private static NoticeMail.Announcement content(
-            Draft draft, List<NoticeMail.ShownWine> wines, @Nullable AnnouncedSale sale) {
+            Draft draft, List<NoticeMail.ShownWine> wines, @Nullable SaleLookup sale) {
         return new NoticeMail.Announcement(
-                draft.subjectText(), draft.messageText(), wines, sale, false);
+                draft.subjectText(),
+                draft.messageText(),
+                wines,
+                sale == null ? null : announced(sale),
+                sale == null ? null : sale.story(),
+                false);
     }
 }

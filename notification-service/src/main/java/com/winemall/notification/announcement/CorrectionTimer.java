@@ -100,6 +100,7 @@ public class CorrectionTimer {
                         TEXTS.inAllLanguages("moved.message"),
                         wines,
                         times,
+                        null,
                         false));
     }
 
@@ -130,6 +131,7 @@ public class CorrectionTimer {
                             TEXTS.inAllLanguages("cancelled.subject", wine),
                             TEXTS.inAllLanguages("cancelled.message", wine),
                             List.of(),
+                            null,
                             null,
                             false);
             write(sale.id() + "/correction/end", cancellation, announced.told(last).stream());

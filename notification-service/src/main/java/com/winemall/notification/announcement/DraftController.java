@@ -191,7 +191,8 @@ class DraftController {
     }
 
     /// The console shows this document in a frame, because its own Content-Security-Policy forbids
-    /// the inline styles of mails.
+    /// the inline styles of mails. The sandbox allows no scripts or forms. It keeps the shop's
+    /// origin, because the gateway refuses the pictures of a document whose origin is `null`.
     @Operation(
             summary = "Get the mail of an announcement as an HTML document",
             description = "`language` is `KO`, `EN` or any further language of the shop.")
@@ -211,7 +212,7 @@ class DraftController {
                 .contentType(new MediaType(MediaType.TEXT_HTML, StandardCharsets.UTF_8))
                 .header(
                         "Content-Security-Policy",
-                        "sandbox; default-src 'none'; style-src 'unsafe-inline'; img-src %s; frame-ancestors 'self'"
+                        "sandbox allow-same-origin; default-src 'none'; style-src 'unsafe-inline'; img-src %s; frame-ancestors 'self'"
                                 .formatted(url.base()))
                 .body(texts.preview(content(id), RequestedLanguage.of(language)).html());
     }

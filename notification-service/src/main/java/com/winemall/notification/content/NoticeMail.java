@@ -3,6 +3,7 @@ package com.winemall.notification.content;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
+import com.winemall.starter.clients.api.SaleStory;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -51,12 +52,14 @@ public sealed interface NoticeMail extends MailContent {
     /// The merchant's advertising. It goes only to customers who have agreed to it.
     ///
     /// @param sale absent if the announcement is about wines on the shelf
+    /// @param story of the sale, if it has one
     /// @param test true if it goes to an address that staff have named
     record Announcement(
             LocalizedText subject,
             LocalizedText message,
             List<ShownWine> wines,
             @Nullable AnnouncedSale sale,
+            @Nullable SaleStory story,
             boolean test)
             implements NoticeMail, NeedsConsent {
 
@@ -70,7 +73,7 @@ public sealed interface NoticeMail extends MailContent {
         }
 
         public Announcement asTest() {
-            return new Announcement(subject, message, wines, sale, true);
+            return new Announcement(subject, message, wines, sale, story, true);
         }
 
         /// @param release true for a release, false for an allocation
@@ -108,17 +111,22 @@ public sealed interface NoticeMail extends MailContent {
     /// A wine with its picture and its price.
     ///
     /// @param packSize the bottles in one unit; absent for single bottles
+    /// @param supply absent unless the wine is in a release or a ballot
     record ShownWine(
             ProductId productId,
             LocalizedText title,
             Amount price,
             Amount perLitre,
-            @Nullable Integer packSize) {
+            @Nullable Integer packSize,
+            @Nullable Supply supply) {
 
         public @Nullable Quantity pack() {
             return Quantity.ofBottles(packSize);
         }
     }
+
+    /// How much of a wine a sale offers in all, and how much one customer may buy.
+    record Supply(Quantity total, Quantity perCustomer) {}
 
     /// The accounts that a release admits. An account needs to meet only one of the conditions.
     record AccountLimits(@Nullable Instant confirmedBefore, boolean boughtBefore) {}

@@ -1,7 +1,9 @@
 package com.winemall.notification.lookup;
 
+import com.winemall.contracts.Units;
 import com.winemall.notification.content.Amount;
 import com.winemall.notification.content.NoticeMail;
+import com.winemall.notification.content.Quantity;
 import com.winemall.starter.clients.api.SaleLookup;
 import com.winemall.starter.clients.api.WineLookup;
 import java.util.List;
@@ -24,15 +26,7 @@ public final class SaleContents {
     /// product-service.
     public static List<NoticeMail.ShownWine> shown(SaleLookup sale, Lookups lookups) {
         return sale.items().stream()
-                .flatMap(item ->
-                        lookups
-                                .wine(item.productId())
-                                .map(wine ->
-                                        shownAt(
-                                                wine,
-                                                Objects.requireNonNullElse(
-                                                        item.price(), wine.price())))
-                                .stream())
+                .flatMap(item -> lookups.wine(item.productId()).map(it -> shown(it, item)).stream())
                 .toList();
     }
 
@@ -42,11 +36,23 @@ public final class SaleContents {
     }
 
     public static NoticeMail.ShownWine shownAt(WineLookup wine, long unitPrice) {
+        return shown(wine, new SaleLookup.Item(wine.id(), unitPrice, null));
+    }
+
+    private static NoticeMail.ShownWine shown(WineLookup wine, SaleLookup.Item item) {
+        var price = new Amount(Objects.requireNonNullElse(item.price(), wine.price()));
+        var packSize = wine.packSize() > 1 ? wine.packSize() : null;
+        var supply = item.supply();
         return new NoticeMail.ShownWine(
                 wine.id(),
                 wine.title(),
-                new Amount(unitPrice),
-                new Amount(unitPrice).perLitre(wine.bottleMl() * wine.packSize()),
-                wine.packSize() > 1 ? wine.packSize() : null);
+                price,
+                price.perLitre(wine.bottleMl() * wine.packSize()),
+                packSize,
+                supply == null
+                        ? null
+                        : new NoticeMail.Supply(
+                                new Quantity(new Units(supply.quantity()), packSize),
+                                new Quantity(new Units(supply.perCustomer()), packSize)));
     }
 }

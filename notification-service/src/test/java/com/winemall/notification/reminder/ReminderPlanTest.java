@@ -250,7 +250,7 @@ class ReminderPlanTest {
                 RELEASE,
                 true,
                 "Noon",
-                List.of(new SaleLookup.Item(WINE.id(), 70_000L)),
+                List.of(new SaleLookup.Item(WINE.id(), 70_000L, null)),
                 null,
                 List.of(openings),
                 minutes(600),
@@ -259,6 +259,7 @@ class ReminderPlanTest {
                 false,
                 false,
                 false,
+                null,
                 null);
     }
 }

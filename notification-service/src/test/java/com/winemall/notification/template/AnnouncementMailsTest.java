@@ -23,8 +23,10 @@ import com.winemall.notification.provider.Email;
 import com.winemall.notification.sending.Recipient;
 import com.winemall.settings.AdultsOnly;
 import com.winemall.settings.AgeRule;
+import com.winemall.settings.Look;
 import com.winemall.settings.ShopRegion;
 import com.winemall.settings.ShopSettings;
+import com.winemall.starter.clients.api.SaleStory;
 import com.winemall.starter.clients.api.WineLookup;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -49,6 +51,7 @@ class AnnouncementMailsTest {
                     LocalizedText.of("Barolo 2019", "바롤로 2019"),
                     new Amount(90_000),
                     new Amount(120_000),
+                    null,
                     null);
     private static final ShownWine CHABLIS =
             new ShownWine(
@@ -56,7 +59,8 @@ class AnnouncementMailsTest {
                     LocalizedText.of("Chablis 2022", "샤블리 2022"),
                     new Amount(240_000),
                     new Amount(53_333),
-                    6);
+                    6,
+                    null);
     private static final String PICTURE =
             "src=\"" + SHOP + "/products/" + BAROLO.productId() + "/picture\"";
     private static final Announcement RELEASE =
@@ -181,6 +185,25 @@ class AnnouncementMailsTest {
         assertThat(allocation.text())
                 .contains("결정 기한: 2026년", SHOP + "/allocations")
                 .doesNotContain("/products/", "/events/");
+    }
+
+    @Test
+    void a_story_follows_the_message_and_loses_its_picture_where_only_adults_see_wines() {
+        var story = new SaleStory(LocalizedText.of("A <steep> hill.", "가파른 언덕."), "a.jpg");
+        var mail =
+                new Announcement(
+                        RELEASE.subject(),
+                        RELEASE.message(),
+                        RELEASE.wines(),
+                        RELEASE.sale(),
+                        story,
+                        false);
+
+        assertThat(write(mail, Language.KOREAN).text()).contains("서둘러 주세요.\n\n가파른 언덕.\n\n");
+        assertThat(write(mail, Language.ENGLISH).html())
+                .contains("A &lt;steep&gt; hill.", SHOP + Look.PICTURES + "a.jpg");
+        settings = settings.with(new AgeRule(AdultsOnly.ACCESS));
+        assertThat(write(mail, Language.ENGLISH).html()).contains("hill.").doesNotContain("<img");
     }
 
     @Test
@@ -338,6 +361,7 @@ class AnnouncementMailsTest {
                 LocalizedText.of("Only 60 <bottles>.\nBe quick.", "60병뿐입니다.\n서둘러 주세요."),
                 List.of(wines),
                 sale,
+                null,
                 false);
     }
 

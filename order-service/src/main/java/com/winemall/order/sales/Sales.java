@@ -64,8 +64,9 @@ public interface Sales {
     /// Lists the first items of the offers of one kind that are not deleted, the newest first.
     /// Ballots are listed with the releases.
     ///
+    /// @param onlyCurrent whether to leave out the offers of which no item is planned or open
     /// @param after the id of the sale before the first one; null for the start
-    List<Sale> page(SaleKind kind, @Nullable UUID after, long offset, int size);
+    List<Sale> page(SaleKind kind, boolean onlyCurrent, @Nullable UUID after, long offset, int size);
 
-    long count(SaleKind kind);
+    long count(SaleKind kind, boolean onlyCurrent);
 }

@@ -15,7 +15,6 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /// The rules of a change that need more than the fields of its form: other sections, the orders, or
@@ -81,15 +80,8 @@ class SettingsRules {
     }
 
     private void checkLook(Look look) {
-        requireUploaded("value.logo", look.logo());
-        requireUploaded("value.picture", look.picture());
-    }
-
-    private void requireUploaded(String field, @Nullable String name) {
-        if (name != null && pictures.findOneByName(name).isEmpty()) {
-            throw ProblemException.invalid(
-                    field, "must be a name from POST /api/settings/pictures");
-        }
+        pictures.requireUploaded("value.logo", look.logo());
+        pictures.requireUploaded("value.picture", look.picture());
     }
 
     private static void checkMerchant(ShopSettings after) {

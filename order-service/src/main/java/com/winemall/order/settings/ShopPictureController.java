@@ -22,13 +22,14 @@ class ShopPictureController {
         this.pictures = pictures;
     }
 
-    /// The picture is shown once its name is saved in the section `look`.
+    /// The picture is shown once its name is saved in the section `look` or in a story.
     @Operation(
-            summary = "Upload a logo or a picture for the first page",
+            summary = "Upload a logo, or a picture for the first page or a sale event",
             description =
                     """
                     The body is a JPEG or PNG file of at most 4 million pixels. The `name` of the
-                    answer is for `logo` or `picture` in the section `look`.
+                    answer is for `logo` or `picture` in the section `look`, or for `picture` in the story of a
+                    sale event.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes("422 UNREADABLE_PHOTO")

@@ -89,6 +89,7 @@ class AccessPagesIT extends ConsoleTest {
         shop.gateway().get("/api/orders", phone).expect(200);
         open("/account");
 
+        assertThat(page.locator("summary").getByText(member.email())).isVisible();
         page.getByText("Where you are signed in").click();
         page.getByLabel("Safari, iPhone").check();
         page.locator("details[open]").getByLabel("Current password").fill(member.password());

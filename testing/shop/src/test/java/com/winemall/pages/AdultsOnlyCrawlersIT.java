@@ -57,8 +57,8 @@ class AdultsOnlyCrawlersIT {
         var visitors = get("/events/" + release.id());
 
         assertThat(PageRoutesIT.answersIn(adults).propertyNames())
-                .contains(release.path())
-                .hasSize(5);
+                .contains(release.path(), release.path() + "/story")
+                .hasSize(6);
         assertThat(PageRoutesIT.answersIn(others).propertyNames())
                 .containsExactly("/api/closure", "/api/fulfilment", "/api/stores");
         assertThat(PageRoutesIT.answersIn(visitors).propertyNames())

@@ -60,6 +60,7 @@ class AnnouncementPagesIT extends ConsoleTest {
         assertThat(mail.locator("body")).containsText("Sixty bottles.");
         // The policy of the pages would block the inline styles of the mail.
         assertThat(mail.locator("body")).hasCSS("margin-top", "0px");
+        assertThat(mail.locator("img")).not().hasJSProperty("naturalWidth", 0);
         var test = openAction(page, "Test it in your own mailbox");
         assertThat(test.getByLabel("Email address")).hasValue(merchant.login().email());
         test.getByLabel("Email address").fill(tester);

@@ -94,7 +94,7 @@ class NewMallIT extends ShoppingTest {
                         Map.of("number", 0, "size", 24, "totalElements", 0, "totalPages", 0));
         // Other tests need the sample wines, so only this browser loses them.
         page.route("**/api/products?*", route -> answer(route, nothing));
-        page.route("**/api/events", route -> answer(route, nothing));
+        page.route("**/api/events?*",  route -> answer(route, nothing));
 
         check("/", 0);
 
@@ -105,11 +105,9 @@ class NewMallIT extends ShoppingTest {
     /// The wine has this many bottles on the shelf, and as many again in the release.
     private void checkWineAndRelease(int bottles, Map<String, ?> fields, int tallies) {
         var wine = addWine(2 * bottles, with(fields, Map.of("featured", true)));
-        // The first page shows the release that has begun first.
-        var start = sampleRelease().startsAt().minusSeconds(1);
-        var end = shop.now().plus(Duration.ofHours(1));
-        var release = merchant.planSale(wine, bottles, start, Map.of("endsAt", end));
-        merchant.awaitStatus(release, "OPEN");
+        // The banner has the release that ends first.
+        var end = shop.now().plus(Duration.ofMinutes(10));
+        var release = merchant.openSale(wine, bottles, Map.of("endsAt", end));
 
         check("/", tallies);
         assertThat(page.locator(".release-banner")).containsText(titleOf(wine));
@@ -135,10 +133,10 @@ class NewMallIT extends ShoppingTest {
     }
 
     /// Returns the release of a new mall. It is planned again if other tests have moved the clock
-    /// beyond its end, or have pushed it off the page of releases that the storefront reads.
+    /// beyond its end.
     private Sale sampleRelease() {
         var wine = sampleWine("sassicaia");
-        return merchant.read("/api/events")
+        return merchant.read("/api/events?current=true")
                 .get("content")
                 .valueStream()
                 .filter(release -> isOpenFor(wine, release))

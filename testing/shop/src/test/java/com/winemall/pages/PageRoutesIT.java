@@ -195,7 +195,12 @@ class PageRoutesIT {
         var members = answersIn(text(get("/events/" + release.id(), "Cookie", cookie)));
 
         assertThat(visitors.propertyNames())
-                .containsExactly("/api/closure", release.path(), "/api/fulfilment", wine.path());
+                .containsExactly(
+                        "/api/closure",
+                        release.path(),
+                        release.path() + "/story",
+                        "/api/fulfilment",
+                        wine.path());
         assertThat(visitors.path(release.path()).path("name").asString())
                 .isEqualTo("</script> & more");
         assertThat(members.propertyNames())

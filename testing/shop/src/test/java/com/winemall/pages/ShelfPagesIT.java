@@ -5,6 +5,7 @@ import static com.winemall.shop.Merchant.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.assertions.LocatorAssertions.IsInViewportOptions;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
@@ -55,8 +56,9 @@ class ShelfPagesIT extends ShoppingTest {
 
     @Test
     void the_shelf_begins_with_a_featured_wine_on_the_first_screen_and_folds_its_filters() {
-        // The sample release may have ended.
-        openRelease(Map.of());
+        // Each further sale takes a line above the wines, so the page gets only this one.
+        var sales = Map.of("content", List.of(merchant.read(openRelease(Map.of()).path())));
+        page.route("**/api/events?*", route -> answer(route, sales));
 
         open("/");
 
@@ -69,6 +71,24 @@ class ShelfPagesIT extends ShoppingTest {
         button("Filters").click();
         page.getByLabel("Available now").click();
         assertThat(button("Filters (1)")).isVisible();
+    }
+
+    @Test
+    void the_french_header_has_two_lines() {
+        open("/login?lang=fr");
+        var logo = page.locator(".header .logo").boundingBox();
+        var login = link("Se connecter").boundingBox();
+
+        assertThat(login.y).isLessThan(logo.y + logo.height);
+    }
+
+    @Test
+    void the_quantity_of_a_release_stands_above_its_button() {
+        logIn();
+        open(openRelease(Map.of("perCustomer", 3)));
+
+        assertThat(page.locator("#quantity").boundingBox().y)
+                .isLessThan(button("Order one bottle").boundingBox().y);
     }
 
     @Test

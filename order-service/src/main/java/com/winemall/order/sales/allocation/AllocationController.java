@@ -7,6 +7,7 @@ import com.winemall.contracts.SaleId;
 import com.winemall.order.sales.Allocations;
 import com.winemall.order.sales.RunSaleHandler;
 import com.winemall.order.sales.Sales;
+import com.winemall.order.sales.Stories;
 import com.winemall.order.sales.core.Leftover;
 import com.winemall.order.sales.core.Offer;
 import com.winemall.order.sales.core.Sale;
@@ -14,6 +15,7 @@ import com.winemall.order.sales.core.SaleKind;
 import com.winemall.order.sales.core.SaleStatus;
 import com.winemall.order.sales.web.KnownSales;
 import com.winemall.order.sales.web.SaleViews;
+import com.winemall.starter.clients.api.SaleStory;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
@@ -43,6 +45,7 @@ class AllocationController {
 
     private final Allocations allocations;
     private final Sales sales;
+    private final Stories stories;
     private final KnownSales known;
     private final RunSaleHandler running;
     private final SaleViews views;
@@ -51,12 +54,14 @@ class AllocationController {
     AllocationController(
             Allocations allocations,
             Sales sales,
+            Stories stories,
             KnownSales known,
             RunSaleHandler running,
             SaleViews views,
             Clock clock) {
         this.allocations = allocations;
         this.sales = sales;
+        this.stories = stories;
         this.known = known;
         this.running = running;
         this.views = views;
@@ -101,6 +106,7 @@ class AllocationController {
                         plan.endsAt(),
                         Collections.min(items.stream().map(OwnItem::status).toList()),
                         plan.message(),
+                        stories.find(offer.id()).orElse(null),
                         offer.cancellationMessage(),
                         first.share(),
                         plan.minimumBottles() == 0 ? null : plan.minimumBottles(),
@@ -145,11 +151,12 @@ class AllocationController {
                         sales.offersOf(
                                 sales.page(
                                         SaleKind.ALLOCATION,
+                                        false,
                                         paging.after(),
                                         paging.offset(),
                                         paging.size())),
                         paging,
-                        () -> sales.count(SaleKind.ALLOCATION))
+                        () -> sales.count(SaleKind.ALLOCATION, false))
                 .map(allocation -> AllocationView.of(allocation, _ -> null));
     }
 
@@ -206,6 +213,7 @@ class AllocationController {
             Instant endsAt,
             Stage status,
             @Nullable String message,
+            @Nullable SaleStory story,
             @Nullable String calledOff,
             @JsonUnwrapped ShareView share,
             @Nullable Integer minimumBottles,

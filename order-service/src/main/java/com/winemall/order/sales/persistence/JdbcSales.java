@@ -161,6 +161,14 @@ class JdbcSales implements Sales {
 
     private static final String SELECT = "select " + TABLE.names() + " from sale ";
 
+    private static final String LISTED =
+            """
+            where (kind = 'ALLOCATION') = (:kind = 'ALLOCATION')
+              and id = offer_id and deleted_at is null
+              and (not :onlyCurrent or id in (
+                  select offer_id from sale where status in ('SCHEDULED', 'ALLOTTING', 'OPEN')))
+            """;
+
     /// The first key of the advisory locks on the lists of allocations and ballots.
     private static final int LIST_LOCKS = 151;
 
@@ -342,17 +350,17 @@ class JdbcSales implements Sales {
     }
 
     @Override
-    public List<Sale> page(SaleKind kind, @Nullable UUID after, long offset, int size) {
+    public List<Sale> page(
+            SaleKind kind, boolean onlyCurrent, @Nullable UUID after, long offset, int size) {
         return jdbc.sql(
                         SELECT
+                                + LISTED
                                 + """
-                                where (kind = 'ALLOCATION') = (:kind = 'ALLOCATION')
-                                  and id = offer_id and deleted_at is null
                                   and (:after::uuid is null or id < :after::uuid)
-                                order by id desc
-                                offset :offset limit :size
+                                order by id desc offset :offset limit :size
                                 """)
                 .param("kind", kind.name())
+                .param("onlyCurrent", onlyCurrent)
                 .param("after", after)
                 .param("offset", offset)
                 .param("size", size)
@@ -361,14 +369,10 @@ class JdbcSales implements Sales {
     }
 
     @Override
-    public long count(SaleKind kind) {
-        return jdbc.sql(
-                        """
-                        select count(*) from sale
-                        where (kind = 'ALLOCATION') = (:kind = 'ALLOCATION')
-                          and id = offer_id and deleted_at is null
-                        """)
+    public long count(SaleKind kind, boolean onlyCurrent) {
+        return jdbc.sql("select count(*) from sale " + LISTED)
                 .param("kind", kind.name())
+                .param("onlyCurrent", onlyCurrent)
                 .query(Long.class)
                 .single();
     }

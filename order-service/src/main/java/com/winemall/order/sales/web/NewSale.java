@@ -52,7 +52,8 @@ record NewSale(
         @Nullable @Valid BallotForm ballot,
         @Nullable @Valid Leftover leftover,
         @Nullable @Size(max = SalePlan.MESSAGE_LENGTH_MAX) String message,
-        @Nullable List<@Valid @NotNull PaymentMethodForm> waysToPay) {
+        @Nullable List<@Valid @NotNull PaymentMethodForm> waysToPay,
+        @Nullable @Valid StoryForm story) {
 
     static final long PRICE_MAX = 1_000_000_000_000L;
     static final int ARRIVALS_MAX = 1_000_000;

@@ -5,11 +5,14 @@ import com.winemall.order.sales.RunSaleHandler;
 import com.winemall.order.sales.RunSaleHandler.Outcome;
 import com.winemall.order.sales.SaleChanges;
 import com.winemall.order.sales.Sales;
+import com.winemall.order.sales.Stories;
 import com.winemall.order.sales.core.Beacon;
 import com.winemall.order.sales.core.Leftover;
 import com.winemall.order.sales.core.Offer;
 import com.winemall.order.sales.core.SaleKind;
 import com.winemall.order.sales.core.SalePlan;
+import com.winemall.order.settings.ShopPictures;
+import com.winemall.starter.clients.api.SaleStory;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
@@ -35,6 +38,7 @@ import jakarta.validation.constraints.Size;
 import java.net.URI;
 import java.time.Clock;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
@@ -65,6 +69,8 @@ class SaleController {
     private final SaleChanges changes;
     private final RunSaleHandler running;
     private final Idempotency idempotency;
+    private final Stories stories;
+    private final ShopPictures pictures;
     private final Beacon beacon;
     private final Clock clock;
 
@@ -75,6 +81,8 @@ class SaleController {
             SaleChanges changes,
             RunSaleHandler running,
             Idempotency idempotency,
+            Stories stories,
+            ShopPictures pictures,
             Beacon beacon,
             Clock clock) {
         this.sales = sales;
@@ -83,6 +91,8 @@ class SaleController {
         this.changes = changes;
         this.running = running;
         this.idempotency = idempotency;
+        this.stories = stories;
+        this.pictures = pictures;
         this.beacon = beacon;
         this.clock = clock;
     }
@@ -104,6 +114,7 @@ class SaleController {
                       allocation request. It is an ISO 8601 duration of up to `P30D`, and the shop's
                       default is `PT24H`. A window of an hour or more that would end between 22:00
                       and 9:00 ends at 9:00 instead.
+                    - `story` is the body of `PUT /api/events/{id}/story`.
                     - `waysToPay` narrows the shop's payment methods, unless that would leave a
                       customer none.
                     - `safeguards` work against scripts. `lotteryWindow` is from `PT1S`, the
@@ -149,19 +160,13 @@ class SaleController {
             throw ProblemException.invalid("leftover", "is for the kind ALLOCATION");
         }
         var leftover = Objects.requireNonNullElse(body.leftover(), Leftover.FOR_SALE);
+        var story = body.story() == null ? null : body.story().story(pictures, "story.");
         var answer =
                 idempotency.once(
                         caller,
                         request,
                         body,
-                        () ->
-                                created(
-                                        changes.schedule(
-                                                kind,
-                                                plans,
-                                                it ->
-                                                        known.requireValid(
-                                                                leftover, it, "leftover."))));
+                        () -> created(schedule(kind, plans, leftover, story)));
         // A repeated request also waits, because its stored answer was created before the wait.
         var location = Objects.requireNonNull(answer.getHeaders().getLocation()).getPath();
         var offer =
@@ -173,25 +178,42 @@ class SaleController {
                 : created(offer);
     }
 
+    private Offer schedule(
+            SaleKind kind, List<SalePlan> plans, Leftover leftover, @Nullable SaleStory story) {
+        var offer =
+                changes.schedule(kind, plans, it -> known.requireValid(leftover, it, "leftover."));
+        if (story != null) {
+            stories.store(offer.id(), story);
+        }
+        return offer;
+    }
+
     private ResponseEntity<SaleView> created(Offer sale) {
         return ResponseEntity.created(URI.create(LOCATION + sale.id())).body(views.of(sale));
     }
 
     @Operation(
             summary = "List the releases",
-            description = "Allocations are not listed. `GET /api/events/{id}` explains the fields.")
+            description =
+                    """
+                    The release or ballot that was planned last comes first. With `current=true`,
+                    the list has only those that are planned or open. Allocations are not listed.
+                    `GET /api/events/{id}` explains the fields.
+                    """)
     @PermitAll
     @GetMapping
-    PageOf<SaleView> list(@Valid Paging paging) {
+    PageOf<SaleView> list(
+            @Valid Paging paging, @RequestParam(defaultValue = "false") boolean current) {
         var content =
                 views.ofOffers(
                         sales.offersOf(
                                 sales.page(
                                         SaleKind.RELEASE,
+                                        current,
                                         paging.after(),
                                         paging.offset(),
                                         paging.size())));
-        return PageOf.of(content, paging, () -> sales.count(SaleKind.RELEASE));
+        return PageOf.of(content, paging, () -> sales.count(SaleKind.RELEASE, current));
     }
 
     @Operation(

@@ -2,6 +2,7 @@ package com.winemall.order.sales.web;
 
 import com.winemall.contracts.SaleId;
 import com.winemall.order.sales.Sales;
+import com.winemall.order.sales.Stories;
 import com.winemall.order.sales.core.Offer;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.order.shop.Holidays;
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.springframework.web.bind.annotation.RestController;
@@ -27,14 +29,21 @@ class SaleLookupController implements SaleLookupApi {
 
     private final SaleViews views;
     private final Sales sales;
+    private final Stories stories;
     private final KnownSales known;
     private final Holidays holidays;
     private final Clock clock;
 
     SaleLookupController(
-            SaleViews views, Sales sales, KnownSales known, Holidays holidays, Clock clock) {
+            SaleViews views,
+            Sales sales,
+            Stories stories,
+            KnownSales known,
+            Holidays holidays,
+            Clock clock) {
         this.views = views;
         this.sales = sales;
+        this.stories = stories;
         this.known = known;
         this.holidays = holidays;
         this.clock = clock;
@@ -138,9 +147,7 @@ class SaleLookupController implements SaleLookupApi {
                 offer.id(),
                 !sale.isAllocation(),
                 plan.name(),
-                shown.stream()
-                        .map(it -> new SaleLookup.Item(it.plan().productId(), it.plan().price()))
-                        .toList(),
+                shown.stream().map(SaleLookupController::item).toList(),
                 ballot == null ? null : ballot.entriesUntil(),
                 openings(sale),
                 plan.endsAt(),
@@ -151,7 +158,17 @@ class SaleLookupController implements SaleLookupApi {
                 ballot == null
                         ? shown.stream().map(Sale::id).allMatch(soldOut::contains)
                         : !now.isBefore(ballot.entriesUntil()),
-                offer.cancellationMessage());
+                offer.cancellationMessage(),
+                sale.isAllocation() ? null : stories.find(offer.id()).orElse(null));
+    }
+
+    private static SaleLookup.Item item(Sale sale) {
+        var plan = sale.plan();
+        var ofLastTier = plan.tiers().isEmpty() ? null : plan.tiers().getLast().perCustomer();
+        int limit = Objects.requireNonNullElse(ofLastTier, plan.perCustomer());
+        var supply = new SaleLookup.Supply(plan.quantity(), Math.min(limit, plan.quantity()));
+        return new SaleLookup.Item(
+                plan.productId(), plan.price(), sale.isAllocation() ? null : supply);
     }
 
     private boolean offersAllUnits(Sale sale) {

@@ -90,6 +90,15 @@ public final class MallClient {
         return send(request.build());
     }
 
+    /// Posts a file as the whole body.
+    public Answer upload(String path, String token, String type, byte[] file) {
+        return send(
+                request(path, token)
+                        .header("Content-Type", type)
+                        .POST(BodyPublishers.ofByteArray(file))
+                        .build());
+    }
+
     public Answer put(String path, @Nullable String token, Object body) {
         return send(
                 request(path, token)

@@ -2,7 +2,9 @@ package com.winemall.local.wines;
 
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.UnexpectedAnswer;
+import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.UncheckedIOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Map;
@@ -17,6 +19,34 @@ public final class SampleShop {
     private static final int WINES_AT_ONCE = 4;
     private static final String RELEASE_NAME = "Sassicaia 2019: the first release";
     private static final String RELEASE_WINE = "sassicaia-2019";
+    private static final String RELEASE_PICTURE = "/bolgheri.png";
+    private static final Map<String, String> RELEASE_STORY =
+            Map.of(
+                    "en",
+                    """
+                    Five kilometres of cypresses lead from the coast up to Bolgheri. In the 1940s, \
+                    Mario Incisa della Rocchetta planted Cabernet on the stony ground nearby, and \
+                    for twenty years only his family and friends drank the wine.
+
+                    The 2019 had a cool spring and a bright September. We were given one case, and \
+                    we are sharing it out bottle by bottle.
+                    """,
+                    "ko",
+                    """
+                    해안에서 볼게리 마을까지 사이프러스 길이 5킬로미터 이어집니다. 1940년대에 마리오 인치사 델라 로케타가 \
+                    그 곁의 자갈밭에 카베르네를 심었고, 이 와인은 20년 동안 가족과 친구들만 마셨습니다.
+
+                    2019년은 봄이 서늘하고 9월이 맑았습니다. 저희에게 들어온 한 상자를 한 병씩 나누어 드립니다.
+                    """,
+                    "fr",
+                    """
+                    Cinq kilomètres de cyprès montent de la côte jusqu’à Bolgheri. Dans les années \
+                    1940, Mario Incisa della Rocchetta planta du cabernet sur les cailloux voisins, \
+                    et pendant vingt ans, seuls sa famille et ses amis en burent le vin.
+
+                    2019 a connu un printemps frais et un mois de septembre lumineux. Nous en avons \
+                    reçu une seule caisse, que nous partageons bouteille par bouteille.
+                    """);
     private static final int RELEASE_BOTTLES = 6;
     private static final Duration RELEASE_LENGTH = Duration.ofDays(30);
 
@@ -63,12 +93,24 @@ public final class SampleShop {
                         RELEASE_BOTTLES,
                         "waitingLine",
                         true,
+                        "story", Map.of("text", RELEASE_STORY, "picture", uploadPicture()),
                         "startsAt",
                         now.toString(),
                         "endsAt",
                         now.plus(RELEASE_LENGTH).toString());
         create("/api/events", release, "release-" + now);
         out.printf("  a release of %d bottles added%n", RELEASE_BOTTLES);
+    }
+
+    /// Returns the name that the shop has given to the picture.
+    private String uploadPicture() {
+        try (var file = SampleShop.class.getResourceAsStream(RELEASE_PICTURE)) {
+            var picture = Objects.requireNonNull(file).readAllBytes();
+            var answer = mall.upload("/api/settings/pictures", admin, "image/png", picture);
+            return answer.expect(200).body().get("name").asString();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private String create(String path, Object body, String key) {

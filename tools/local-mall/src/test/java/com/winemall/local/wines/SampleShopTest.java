@@ -61,6 +61,7 @@ class SampleShopTest {
                 .singleElement()
                 .extracting(release -> release.get("productId").asString())
                 .isIn(wines);
+        assertThat(releases.getFirst().at("/story/picture").asString()).isEqualTo("a.png");
     }
 
     /// The shop is too busy for the first two requests, in both ways in which it can say so.
@@ -74,6 +75,8 @@ class SampleShopTest {
             answer(exchange, 409, "{\"code\":\"REQUEST_IN_PROGRESS\"}");
         } else if (exchange.getRequestMethod().equals("GET")) {
             answer(exchange, 200, "{\"content\":" + releases + "}");
+        } else if (exchange.getRequestURI().getPath().equals("/api/settings/pictures")) {
+            answer(exchange, 200, "{\"name\":\"a.png\"}");
         } else {
             if (exchange.getRequestURI().getPath().equals("/api/events")) {
                 releases.add(JsonMapper.shared().readTree(exchange.getRequestBody()));

@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
 /// @param soldOut true if a release has no free unit, and keeps none for a later tier, or if a
 ///   ballot takes no more entries
 /// @param calledOff the merchant's message, if the sale was cancelled
+/// @param story absent if the sale has none, and for an allocation, whose story is only for the
+///   customers on its list
 public record SaleLookup(
         SaleId id,
         boolean release,
@@ -36,7 +38,8 @@ public record SaleLookup(
         boolean boughtBefore,
         boolean over,
         boolean soldOut,
-        @Nullable String calledOff) {
+        @Nullable String calledOff,
+        @Nullable SaleStory story) {
 
     public SaleLookup {
         items = List.copyOf(items);
@@ -44,7 +47,12 @@ public record SaleLookup(
     }
 
     /// @param price of one unit in minor units; absent for the wine's list price
-    public record Item(ProductId productId, @Nullable Long price) {}
+    /// @param supply absent for an allocation, and in the answers of version 1.0.0
+    public record Item(ProductId productId, @Nullable Long price, @Nullable Supply supply) {}
+
+    /// @param quantity the units of a wine that the sale offers in all
+    /// @param perCustomer the units that a customer may buy once the sale is open to all
+    public record Supply(int quantity, int perCustomer) {}
 
     public List<ProductId> wines() {
         return items.stream().map(Item::productId).toList();

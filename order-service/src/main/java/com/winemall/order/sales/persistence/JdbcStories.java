@@ -1,0 +1,55 @@
+package com.winemall.order.sales.persistence;
+
+import com.winemall.contracts.LocalizedText;
+import com.winemall.contracts.SaleId;
+import com.winemall.order.sales.Stories;
+import com.winemall.starter.clients.api.SaleStory;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.Optional;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+import tools.jackson.databind.json.JsonMapper;
+
+@Repository
+class JdbcStories implements Stories {
+
+    private static final JsonMapper JSON = JsonMapper.builder().build();
+
+    private final JdbcClient jdbc;
+
+    JdbcStories(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    @Override
+    public Optional<SaleStory> find(SaleId offer) {
+        return jdbc.sql("select words, picture from sale_story where offer_id = :id")
+                .param("id", offer.value())
+                .query(JdbcStories::story)
+                .optional()
+                .filter(it -> !it.equals(SaleStory.NONE));
+    }
+
+    @Override
+    public void store(SaleId offer, SaleStory story) {
+        jdbc.sql(
+                        """
+                        insert into sale_story (offer_id, words, picture)
+                        values (:id, :words::jsonb, :picture)
+                        on conflict (offer_id)
+                        do update set words = excluded.words, picture = excluded.picture
+                        """)
+                .param("id", offer.value())
+                .param("words", story.text() == null ? null : JSON.writeValueAsString(story.text()))
+                .param("picture", story.picture())
+                .update();
+    }
+
+    private static SaleStory story(ResultSet row, int number) throws SQLException {
+        var words = row.getString("words");
+        return new SaleStory(
+                words == null ? null : JSON.readValue(words, LocalizedText.class),
+                row.getString("picture"));
+    }
+}

@@ -1,0 +1,38 @@
+package com.winemall.order.sales.web;
+
+import com.fasterxml.jackson.annotation.JsonAnySetter;
+import com.winemall.order.settings.ShopPictures;
+import com.winemall.starter.clients.api.SaleStory;
+import com.winemall.starter.web.ProblemException;
+import com.winemall.starter.web.StrictBody;
+import com.winemall.starter.web.TextForm;
+import io.swagger.v3.oas.annotations.media.Schema;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.NotBlank;
+import jakarta.validation.constraints.Size;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// The story of a sale in a request's body.
+///
+/// @param picture a name from `POST /api/settings/pictures`
+record StoryForm(@Nullable @Valid StoryText text, @Nullable @Size(max = 80) String picture)
+        implements StrictBody {
+
+    /// The document of a sale's page has the text in all languages, and a crowd downloads it.
+    private static final int LENGTH_MAX = 2_000;
+
+    /// @param path of the story in the request's body
+    /// @throws ProblemException if the picture was not uploaded
+    SaleStory story(ShopPictures pictures, String path) {
+        pictures.requireUploaded(path + "picture", picture);
+        return new SaleStory(text == null ? null : text.text(), picture);
+    }
+
+    record StoryText(
+            @NotBlank @Size(max = LENGTH_MAX) String ko,
+            @NotBlank @Size(max = LENGTH_MAX) String en,
+            @JsonAnySetter @Schema(hidden = true)
+                    Map<String, @Size(max = LENGTH_MAX) String> others)
+            implements TextForm {}
+}
