@@ -245,7 +245,8 @@ final class BottlingColumns {
     private void readSizeWithWords(WrittenRow row, String text, Stated stated) {
         var parts = cell(text);
         stated.packs.addAll(parts.packs());
-        if (parts.millilitres().size() == 1 && parts.rest().chars().noneMatch(Character::isDigit)) {
+        boolean hasOtherNumber = parts.rest().chars().anyMatch(Character::isDigit);
+        if (parts.millilitres().size() == 1 && !hasOtherNumber) {
             stated.sizes.addAll(parts.millilitres());
         } else if (parts.isUnderstood() && parts.size().isEmpty()) {
             // The word for a bottle alone gives way to a size in the name.
@@ -253,7 +254,12 @@ final class BottlingColumns {
         } else if (!parts.isUnderstood() || parts.millilitres().size() > 1) {
             ask(row, SIZE, text).ifPresent(stated.sizes::add);
         }
-        if (parts.size().isEmpty() && parts.unclearCase().isPresent() && row.text(PACK).isEmpty()) {
+        // A further number beside a size, as in `2-375ml`, may count the bottles.
+        boolean mayBeCase =
+                parts.size().isEmpty()
+                        ? parts.unclearCase().isPresent()
+                        : row.isGuided() && parts.packs().isEmpty() && hasOtherNumber;
+        if (mayBeCase && row.text(PACK).isEmpty()) {
             ask(row, PACK, text).ifPresent(stated.packs::add);
         }
     }

@@ -198,7 +198,7 @@ final class ImportPlan {
     }
 
     private PlannedRow add(SheetRow row, Map<String, String> cells, List<ImportRemark> remarks) {
-        defaults.forEach(cells::putIfAbsent);
+        defaultsFor(row).forEach(cells::putIfAbsent);
         if (mode != ImportMode.ALL_OR_NOTHING) {
             cells.putIfAbsent(ProductSheet.INITIAL_STOCK, "0");
             if (cells.containsKey("name")
@@ -239,6 +239,21 @@ final class ImportPlan {
         firstRows.put(id.toString(), new FirstRow(row.number(), row.text("price")));
         var outcome = ImportRemark.hasFault(remarks) ? Outcome.INCOMPLETE : Outcome.CREATED;
         return new PlannedRow(row.number(), outcome, step.cells(), step, List.of(), remarks);
+    }
+
+    /// The country for the whole list gives way to another one that the row's region shows.
+    private Map<String, String> defaultsFor(SheetRow row) {
+        var shown = row.inferred().get("country");
+        var usual = defaults.get("country");
+        if (mode != ImportMode.GUIDED
+                || shown == null
+                || usual == null
+                || WrittenWords.isSameCountry(shown, usual)) {
+            return defaults;
+        }
+        Map<String, String> others = new HashMap<>(defaults);
+        others.remove("country");
+        return others;
     }
 
     private PlannedRow change(

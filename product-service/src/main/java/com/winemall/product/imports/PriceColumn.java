@@ -88,12 +88,7 @@ final class PriceColumn {
                         "must be an amount such as 39,000 or 22.99",
                         this::number,
                         it -> rounded(minor(it, usualUnit())));
-        var certain =
-                cells.stream()
-                        .flatMap(it -> certainNumber(it).stream())
-                        .filter(it -> it.signum() > 0)
-                        .sorted()
-                        .toList();
+        var certain = certainNumbers(cells);
         this.median = certain.isEmpty() ? 0 : certain.get(certain.size() / 2).doubleValue();
         this.unit =
                 areWhole && !isOwnFormat && !isProgram && currency.digits() > 0
@@ -223,13 +218,21 @@ final class PriceColumn {
                                 .map(it -> price.group(3) == null ? it : it.movePointRight(4)));
     }
 
-    private Optional<BigDecimal> certainNumber(String text) {
-        var possible =
-                Stream.of(DecimalMark.values())
-                        .flatMap(it -> number(text, it).stream())
-                        .distinct()
-                        .toList();
-        return possible.size() == 1 ? Optional.of(possible.getFirst()) : Optional.empty();
+    /// Returns the prices that have only one reading, the lowest first. If most prices have two, as
+    /// `8.125` does, the others say nothing about the column, and the result is empty.
+    private List<BigDecimal> certainNumbers(List<String> cells) {
+        var readings = cells.stream().map(this::readings).filter(it -> !it.isEmpty()).toList();
+        var certain = readings.stream().filter(it -> it.size() == 1).map(List::getFirst).toList();
+        return certain.size() * 2 < readings.size()
+                ? List.of()
+                : certain.stream().filter(it -> it.signum() > 0).sorted().toList();
+    }
+
+    private List<BigDecimal> readings(String text) {
+        return Stream.of(DecimalMark.values())
+                .flatMap(it -> number(text, it).stream())
+                .distinct()
+                .toList();
     }
 
     private Unit usualUnit() {

@@ -3,6 +3,7 @@ package com.winemall.product.imports;
 import com.winemall.product.vocabulary.SearchText;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -15,6 +16,13 @@ final class ProducerNames {
 
     /// A longer name or producer is refused anyway.
     private static final int LENGTH_MAX = 200;
+
+    /// The words at the end of a producer that its wines' names often leave out.
+    private static final Set<String> KINDS_OF_HOUSE =
+            Set.of(
+                    "vineyard", "vineyards", "winery", "wine", "wines", "cellar", "cellars",
+                    "estate", "estates", "family", "company", "co", "bodega", "bodegas", "celler",
+                    "vinedos", "viticultores", "vins", "vignobles", "vini", "vinhos", "weingut");
 
     private ProducerNames() {}
 
@@ -56,6 +64,26 @@ final class ProducerNames {
                 }
             }
         }
-        return String.join(" ", name);
+        return withKindOfHouse(name, producer);
+    }
+
+    /// Turns `Heron Merlot` into `Heron Cellars Merlot`. Other words at the end of a producer may
+    /// tell two producers apart, as in `Santa Ana` and `Santa Clara`.
+    private static String withKindOfHouse(List<String> name, List<String> producer) {
+        int own = producer.size();
+        while (own > 1 && isKindOfHouse(producer.get(own - 1))) {
+            own--;
+        }
+        var rest = name.stream().skip(own).toList();
+        boolean isShortened =
+                SearchText.joined(String.join(" ", name.stream().limit(own).toList()))
+                                .equals(SearchText.joined(String.join(" ", producer.subList(0, own))))
+                        && rest.stream().limit(1).noneMatch(ProducerNames::isKindOfHouse);
+        return String.join(
+                " ", isShortened ? Stream.concat(producer.stream(), rest.stream()).toList() : name);
+    }
+
+    private static boolean isKindOfHouse(String word) {
+        return KINDS_OF_HOUSE.contains(SearchText.joined(word));
     }
 }

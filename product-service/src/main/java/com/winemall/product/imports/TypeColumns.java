@@ -66,13 +66,12 @@ final class TypeColumns {
                         .sorted(Comparator.comparing(TypeWords.PRECEDENCE::indexOf))
                         .toList();
         var candidates = styles.isEmpty() ? types : styles;
-        // A red wine from Champagne or Sauternes is probably a still and dry one.
-        boolean isRedOfWhiteRegion =
-                types.contains(WineType.RED)
-                        && !styles.contains(WineType.FORTIFIED)
-                        && !styles.isEmpty()
-                        && !places.isEmpty();
-        put(row, candidates.getFirst(), candidates.size() > 1 || isRedOfWhiteRegion);
+        // A red wine from Champagne or Sauternes is probably a still and dry one, and a white wine
+        // from Jerez or Madeira need not be fortified.
+        var unusualColour = styles.contains(WineType.FORTIFIED) ? WineType.WHITE : WineType.RED;
+        boolean isUnusualForRegion =
+                types.contains(unusualColour) && !styles.isEmpty() && !places.isEmpty();
+        put(row, candidates.getFirst(), candidates.size() > 1 || isUnusualForRegion);
     }
 
     private Question question(String source, String text) {

@@ -60,6 +60,7 @@ final class WineList {
     private final Readings readings;
     private final TypeColumns types;
     private final TextColumns texts;
+    private final SkuColumn skus;
     private final StatusColumns statuses = new StatusColumns();
     private final BottlingColumns bottlings;
     private final AlcoholColumn alcohol;
@@ -88,6 +89,7 @@ final class WineList {
                         .collect(Collectors.toSet());
         this.types = new TypeColumns(file, readings);
         this.texts = new TextColumns(file);
+        this.skus = new SkuColumn(file);
         this.bottlings = new BottlingColumns(file, mode, thisYear);
         this.alcohol = new AlcoholColumn(file);
         this.prices = new PriceColumn(file, currency, vatPercent, options, mode);
@@ -186,6 +188,7 @@ final class WineList {
             return row.converted();
         }
         texts.read(row);
+        skus.read(row);
         statuses.read(row);
         bottlings.read(row);
         alcohol.read(row);

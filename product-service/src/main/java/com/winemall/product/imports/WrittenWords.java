@@ -83,6 +83,13 @@ final class WrittenWords {
                 : Optional.ofNullable(COUNTRIES.get(SearchText.joined(name)));
     }
 
+    /// Whether the names, which may be in different languages, are those of one country.
+    static boolean isSameCountry(String one, String other) {
+        return wholeCountry(one)
+                .map(TermList.COUNTRIES::find)
+                .equals(wholeCountry(other).map(TermList.COUNTRIES::find));
+    }
+
     /// Reads `Cabernet Sauvignon, Merlot 40%` or `['Merlot', 'Malbec']`. Of two names for one
     /// grape, as in `Syrah/Shiraz`, the first is kept.
     List<String> grapes(String text) {

@@ -15,6 +15,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class GuidedListsTest {
 
     private static final String TITLES = "Name;Producer;Type;Country;";
+    private static final Map<String, String> USUAL_ANSWERS =
+            Map.of("PRICE_PER", "CASE", "VAT", "INCLUDED");
 
     private final PlannedLists shop = new PlannedLists("EUR");
 
@@ -118,6 +120,9 @@ class GuidedListsTest {
                     Belle-Grive;Château Belle Grive      = Château Belle Grive|Belle Grive|
                     Oiseau Poulsard;Oiseau, Jura         = Oiseau|Oiseau Poulsard|Jura
                     Chateau Oiseau, Cuvée;Château Oiseau = Château Oiseau|Château Oiseau Cuvée|
+                    HERON Merlot;Heron Wine Cellars      = Heron Wine Cellars|Heron Wine Cellars Merlot|
+                    Heron Estate Red;Heron Cellars       = Heron Cellars|Heron Estate Red|
+                    Santa Ave Tinto;Santa Garza          = Santa Garza|Santa Ave Tinto|
                     Rosé;Rose Hill, Son & Daughter       = Rose Hill, Son & Daughter|Rosé|
                     """)
     void the_name_spells_the_producer_as_the_producer_does(String cells, String wine) {
@@ -211,10 +216,80 @@ class GuidedListsTest {
                 .containsExactly("V1|750|1900|9", "V1-1500ml|1500|4100|0 sku:NEW_NUMBER", "V2|375|800|4");
     }
 
+    @Test
+    void an_sku_of_different_wines_identifies_none_of_them() {
+        var file =
+                TITLES
+                        + """
+                        SKU;Price
+                        Amsel 2020;Vogel;Red;Germany;to follow;12
+                        Fink;Vogel;White;Germany;to follow;14
+                        Star 2020;Vogel;Red;Germany;V3;16
+                        Star 2021;Vogel;Red;Germany;V3;17
+                        """;
+
+        assertThat(rows(shop.store(plan(file, null)), "name sku"))
+                .containsExactly(
+                        "Amsel| sku:IGNORED",
+                        "Fink| sku:IGNORED",
+                        "Star|V3",
+                        "Star|V3-2021 sku:NEW_NUMBER");
+        assertThat(plan(file, null))
+                .extracting(PlannedRow::outcome)
+                .containsOnly(PlannedRow.Outcome.UNCHANGED);
+    }
+
+    @Test
+    void the_country_for_the_whole_list_gives_way_to_the_region_of_a_row() {
+        var file =
+                """
+                Name;Producer;Type;Region;Price
+                Amsel;Vogel;Red;Pfalz;12
+                Fink;Vogel;Red;;14
+                Merlo;Uccello;Red;Tuscany;16
+                """;
+        var options = new ImportOptions(null, null, "Deutschland", null, null, null, null, null);
+
+        assertThat(rows(shop.guided(file, null, options, USUAL_ANSWERS), "country"))
+                .containsExactly("Deutschland", "Deutschland", "Italy country:INFERRED");
+    }
+
+    @Test
+    void a_further_number_beside_a_size_raises_the_question_of_the_case() {
+        var file = TITLES + "Size;Price\nAmsel;Vogel;Red;Germany;2-375ml;24";
+
+        assertThat(rows(plan(file, null), "packSize"))
+                .containsExactly("INCOMPLETE bottleMl:OPEN_QUESTION packSize:OPEN_QUESTION");
+        assertThat(rows(plan(file, null, "bottleMl", "375", "packSize", "2"), "bottleMl packSize"))
+                .containsExactly("375|2");
+    }
+
+    @Test
+    void one_high_price_does_not_make_prices_with_three_decimals_unlikely() {
+        var file =
+                TITLES
+                        + """
+                        Price
+                        Amsel;Vogel;Red;Germany;8.125
+                        Fink;Vogel;Red;Germany;9.375
+                        Adler;Vogel;Red;Germany;1200.000
+                        """;
+
+        assertThat(rows(plan(file, null, "DECIMAL_MARK", "POINT"), "price"))
+                .containsExactly("813", "938", "120000");
+    }
+
+    @Test
+    void a_white_wine_that_only_its_region_makes_fortified_gets_a_warning() {
+        var file = TITLES + "Region;Price\nGaivota;Ave;White;Portugal;Madeira;18";
+
+        assertThat(rows(plan(file, null), "type")).containsExactly("FORTIFIED type:CONTRADICTED");
+    }
+
     /// @param answers pairs of a question and its answer. Otherwise the prices are for what each row
     ///   names, and include VAT
     private List<PlannedRow> plan(String file, String columns, String... answers) {
-        var given = new HashMap<>(Map.of("PRICE_PER", "CASE", "VAT", "INCLUDED"));
+        var given = new HashMap<>(USUAL_ANSWERS);
         for (int at = 0; at < answers.length; at += 2) {
             given.put(answers[at], answers[at + 1]);
         }

@@ -55,17 +55,22 @@ final class PlannedLists {
     /// Plans a list as the console does, in a shop with 20 % VAT.
     ///
     /// @param columns null for the proposed ones
-    /// @param answers by the word of their question, or else by its kind
+    /// @param answers by the word of their question, by its kind, or else by the field of a word
     List<PlannedRow> guided(String file, String columns, Map<String, String> answers) {
+        return guided(file, columns, ImportOptions.NONE, answers);
+    }
+
+    List<PlannedRow> guided(
+            String file, String columns, ImportOptions options, Map<String, String> answers) {
         Map<String, String> given = new HashMap<>();
         while (true) {
-            var list = list(file.getBytes(UTF_8), ImportOptions.NONE, ImportMode.GUIDED, new Readings(given, Map.of()), columns);
+            var list = list(file.getBytes(UTF_8), options, ImportMode.GUIDED, new Readings(given, Map.of()), columns);
             var planned = plan(list);
             var before = Map.copyOf(given);
             for (var reading : list.readings().of(list.file())) {
                 for (var question : reading.questions()) {
                     var subject = question.word() == null ? question.kind().name() : question.word();
-                    given.computeIfAbsent(question.id(), _ -> answers.get(subject));
+                    given.computeIfAbsent(question.id(), _ -> answers.getOrDefault(subject, answers.get(reading.field())));
                 }
             }
             if (given.equals(before)) {
