@@ -75,9 +75,11 @@ class ShelfPagesIT extends ShoppingTest {
 
     @Test
     void the_french_header_has_two_lines() {
+        merchant.changeSettings(
+                "languages", it -> it.putArray("offered").add("ko").add("en").add("fr"));
         open("/login?lang=fr");
         var logo = page.locator(".header .logo").boundingBox();
-        var login = link("Se connecter").boundingBox();
+        var login = page.locator(".header").getByText("Se connecter").boundingBox();
 
         assertThat(login.y).isLessThan(logo.y + logo.height);
     }
