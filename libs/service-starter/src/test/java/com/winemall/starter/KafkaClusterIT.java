@@ -22,7 +22,6 @@ import com.winemall.test.TestTokens;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -85,7 +84,6 @@ class KafkaClusterIT {
     private static KafkaCluster cluster;
     private static Admin admin;
 
-    private final TestClock clock = new TestClock(Instant.now());
     private final List<UUID> sent = new CopyOnWriteArrayList<>();
 
     @BeforeAll
@@ -114,8 +112,11 @@ class KafkaClusterIT {
                     .executeWithoutResult(_ -> service.getBean(Outbox.class).add(command()));
             awaitOutage(service, SaslAuthenticationException.class);
             soon().until(() -> isLoginRefused(service));
-            assertThat(livenessIn(Duration.ofMinutes(6), service)).isEqualTo(503);
-            assertThat(livenessIn(Duration.ofMinutes(4), service)).isEqualTo(200);
+            assertThat(liveness(service)).isEqualTo(200);
+            TestClock.RUNNING.advance(Duration.ofMinutes(3));
+            assertThat(liveness(service)).isEqualTo(200);
+            TestClock.RUNNING.advance(Duration.ofMinutes(3));
+            assertThat(liveness(service)).isEqualTo(503);
 
             var scram = new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_512, 4096);
             admin.alterUserScramCredentials(
@@ -134,7 +135,8 @@ class KafkaClusterIT {
                                             .dataLossesOf(List.of("early-service")))
                             .containsKey("early-service"));
             assertThat(records(COMMANDS + ".notes.dlt", 0, 1)).isZero();
-            assertThat(livenessIn(Duration.ZERO, service)).isEqualTo(200);
+            // The Kafka client remembers its refused logins for up to a minute.
+            soon().atMost(TIMEOUT.multipliedBy(2)).until(() -> liveness(service) == 200);
         }
     }
 
@@ -210,8 +212,6 @@ class KafkaClusterIT {
                         "--spring.ssl.bundle.pem.kafka.truststore.certificate=file:"
                                 + cluster.certificate());
         return new SpringApplicationBuilder(TestService.class)
-                .initializers(
-                        context -> context.getBeanFactory().registerSingleton("testClock", clock))
                 .run(Stream.concat(common, Stream.of(login)).toArray(String[]::new));
     }
 
@@ -234,23 +234,21 @@ class KafkaClusterIT {
                         .matches(Outage::isCauseOf));
     }
 
+    /// Looks at a listener, because the liveness probe ignores the consumer of the settings.
     private static boolean isLoginRefused(ApplicationContext service) {
         return service
                 .getBean(MeterRegistry.class)
                 .find("kafka.consumer.failed.authentication.total")
+                .tag("client.id", id -> id.endsWith(".notes"))
                 .functionCounters()
                 .stream()
                 .anyMatch(failures -> failures.count() > 0);
     }
 
-    /// Probes the service now, and returns the status of a second probe that much later.
-    private int livenessIn(Duration time, ApplicationContext service) {
-        var http = Http.at(((WebServerApplicationContext) service).getWebServer().getPort());
-        http.get("/actuator/health/liveness");
-        clock.advance(time);
-        int status = http.get("/actuator/health/liveness").status();
-        clock.advance(time.negated());
-        return status;
+    private static int liveness(ApplicationContext service) {
+        return Http.at(((WebServerApplicationContext) service).getWebServer().getPort())
+                .get("/actuator/health/liveness")
+                .status();
     }
 
     private void sendUntil(ApplicationContext service, Callable<Boolean> condition) {

@@ -52,7 +52,8 @@ class FailoverIT {
 
     @BeforeEach
     void open() {
-        offers = new Offers(MALL.client(), MALL.admin());
+        // After PostgreSQL has restarted, a service can still refuse a call with a dead connection.
+        offers = new Offers(MALL.client().patient(), MALL.admin());
         customers = Customers.make(10, MALL.admin());
     }
 
