@@ -59,7 +59,8 @@ export function ImportJob({ job, isOwn, onChange }: Props) {
               </a>
             </>
           )}
-          {(job.undone < job.created + job.changed + job.incomplete || (job.photos > 0 && !isUndone)) && (
+          {(job.undone < job.created + job.changed + job.incomplete ||
+            (job.photos > 0 && !isUndone)) && (
             <ConfirmButton
               label={isUndone ? words.undoRest : words.undo}
               title={words.undoTitle}

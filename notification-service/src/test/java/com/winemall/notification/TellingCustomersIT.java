@@ -317,7 +317,9 @@ class TellingCustomersIT {
                 .accept(MediaType.TEXT_HTML, MediaType.ALL)
                 .exchange()
                 .expectHeader()
-                .valueMatches("Content-Security-Policy", "sandbox allow-same-origin; .*frame-ancestors 'self'")
+                .valueMatches(
+                        "Content-Security-Policy",
+                        "sandbox allow-same-origin; .*frame-ancestors 'self'")
                 .expectBody(String.class)
                 .value(html -> assertThat(html).contains("Sixty bottles."));
         call(

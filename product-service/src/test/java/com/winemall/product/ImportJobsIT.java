@@ -139,7 +139,8 @@ class ImportJobsIT {
         imports.send("/drafts/completion", Map.of("ids", ids, "price", 7000));
 
         assertThat(
-                        jdbc.sql("select concat_ws(' ', type, price, status) from product where producer = ? order by vintage")
+                        jdbc.sql(
+                                        "select concat_ws(' ', type, price, status) from product where producer = ? order by vintage")
                                 .param(producer)
                                 .query(String.class)
                                 .list())
@@ -152,12 +153,18 @@ class ImportJobsIT {
 
     @Test
     void a_draft_does_not_double_a_wine_and_ends_when_it_is_discarded_or_undone() {
-        var file = "Name,Producer,Vintage\nMerle,%1$s,2019\nGrive,%1$s,2019".formatted(producer).getBytes(UTF_8);
+        var file =
+                "Name,Producer,Vintage\nMerle,%1$s,2019\nGrive,%1$s,2019"
+                        .formatted(producer)
+                        .getBytes(UTF_8);
         var id = imports.start("?guided=true", file);
         wines.add(Map.of("name", "Merle", "producer", producer, "vintage", 2019, "type", "RED"));
         var first = drafts().subList(0, 1);
 
-        var answer = imports.send("/drafts/completion", Map.of("ids", first, "type", "RED", "country", "Chile", "price", 9000));
+        var answer =
+                imports.send(
+                        "/drafts/completion",
+                        Map.of("ids", first, "type", "RED", "country", "Chile", "price", 9000));
 
         assertThat(answer.path("duplicates").asInt()).isOne();
         imports.send("/drafts/deletion", Map.of("ids", first));
@@ -277,7 +284,9 @@ class ImportJobsIT {
 
     /// Returns the ids of this test's incomplete drafts.
     private List<String> drafts() {
-        return imports.get("/drafts").path("drafts").valueStream()
+        return imports.get("/drafts")
+                .path("drafts")
+                .valueStream()
                 .filter(it -> it.at("/wine/producer").asString("").equals(producer))
                 .map(it -> it.path("id").asString())
                 .toList();

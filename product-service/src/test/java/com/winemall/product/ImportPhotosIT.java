@@ -224,8 +224,7 @@ class ImportPhotosIT {
     }
 
     private String row(String name, String... paths) {
-        var images =
-                Stream.of(paths).map(host::url).collect(Collectors.joining(", ", "\"", "\""));
+        var images = Stream.of(paths).map(host::url).collect(Collectors.joining(", ", "\"", "\""));
         return "%s,%s,Red,France,45000,%s"
                 .formatted(name, producer, paths.length == 0 ? "" : images);
     }

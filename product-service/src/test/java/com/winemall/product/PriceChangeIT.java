@@ -204,7 +204,8 @@ class PriceChangeIT {
         var change = preview(TEN_PERCENT_MORE, wine);
 
         take(change, "application");
-        stock.handle(List.of(reserve(orders.get(1), sale, line), reserve(orders.get(2), null, line)));
+        stock.handle(
+                List.of(reserve(orders.get(1), sale, line), reserve(orders.get(2), null, line)));
 
         assertThat(read("/" + change + "/lines").at("/content/0/inSale").asBoolean()).isTrue();
         assertThat(orders)

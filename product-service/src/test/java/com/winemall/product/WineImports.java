@@ -46,7 +46,12 @@ final class WineImports {
     }
 
     JsonNode send(String path, Map<String, ?> json) {
-        return body(http.post().uri(IMPORTS + path).contentType(MediaType.APPLICATION_JSON).body(json).exchange());
+        return body(
+                http.post()
+                        .uri(IMPORTS + path)
+                        .contentType(MediaType.APPLICATION_JSON)
+                        .body(json)
+                        .exchange());
     }
 
     JsonNode get(String path) {

@@ -44,7 +44,10 @@ public final class Messages {
     public String get(Language language, String key, Object... arguments) {
         var values =
                 Stream.of(arguments)
-                        .map(it -> it instanceof LocalizedText text ? WineTitles.withLocalSize(text.in(language), language) : it)
+                        .map(it ->
+                                it instanceof LocalizedText text
+                                        ? WineTitles.withLocalSize(text.in(language), language)
+                                        : it)
                         .toArray();
         return source.getMessage(key, values, language.locale());
     }

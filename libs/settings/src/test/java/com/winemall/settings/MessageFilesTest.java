@@ -29,7 +29,8 @@ class MessageFilesTest {
     /// A placeholder has no type, so a count is known by the plural noun after it. In English and
     /// French nearly all of these end in s or x.
     private static final Pattern BEFORE_PLURAL =
-            Pattern.compile("\\{(\\d+)(?:,number[^}]*)?}\\h+(\\p{Ll}{2,}[sx]|people|are|have|sont|ont)(?!\\p{L})");
+            Pattern.compile(
+                    "\\{(\\d+)(?:,number[^}]*)?}\\h+(\\p{Ll}{2,}[sx]|people|are|have|sont|ont)(?!\\p{L})");
 
     private static final Set<String> NO_PLURALS =
             Set.of("does", "gives", "has", "was", "après", "dans", "depuis", "dès", "nous", "vous");

@@ -43,7 +43,11 @@ public record FilePreview(
 
     private static FileColumn column(TitledSheet sheet, int column) {
         var examples =
-                sheet.values(column).distinct().limit(EXAMPLES).map(FilePreview::shortened).toList();
+                sheet.values(column)
+                        .distinct()
+                        .limit(EXAMPLES)
+                        .map(FilePreview::shortened)
+                        .toList();
         return new FileColumn(column + 1, shortened(sheet.titles().cell(column)), examples);
     }
 

@@ -38,7 +38,12 @@ class BulkMailsIT {
     private static final LocalizedText TEXT = LocalizedText.of("News", null);
     private static final NoticeMail.ShownWine WINE =
             new NoticeMail.ShownWine(
-                    new ProductId(UUID.randomUUID()), TEXT, new Amount(1), new Amount(1), null, null);
+                    new ProductId(UUID.randomUUID()),
+                    TEXT,
+                    new Amount(1),
+                    new Amount(1),
+                    null,
+                    null);
     private static final MailContent ANNOUNCEMENT =
             new NoticeMail.Announcement(TEXT, TEXT, List.of(WINE), null, null, false);
     private static final MailContent REMINDER =

@@ -51,7 +51,8 @@ class MailPluralsTest {
                 .results()
                 .map(it -> it.group(1))
                 .filter(word -> !INVARIABLE.contains(word))
-                .filter(word -> Pattern.compile("\\b1\\h" + word + "(?!\\p{L})").matcher(withOne).find())
+                .filter(word ->
+                        Pattern.compile("\\b1\\h" + word + "(?!\\p{L})").matcher(withOne).find())
                 .toList();
     }
 

@@ -45,7 +45,8 @@ class OfflinePaymentMailsTest {
     @Test
     void the_mails_about_a_transfer_name_the_account_and_the_deadline_in_each_language() {
         var instructions =
-                new OrderMail.PaymentInstructions(ORDER, true, TOTAL, DUE, null, null, null, null, null);
+                new OrderMail.PaymentInstructions(
+                        ORDER, true, TOTAL, DUE, null, null, null, null, null);
         var reminder = new OrderMail.OfflinePaymentReminder(ORDER, true, DUE, null);
 
         for (var language : Languages.all()) {
@@ -68,7 +69,9 @@ class OfflinePaymentMailsTest {
                         LocalizedText.of("Haeundae"),
                         LocalizedText.of("Busan"),
                         LocalizedText.of("12-20"),
-                        List.of(new Line(LocalizedText.of("Chablis"), new Amount(45_000), 2, null)));
+                        List.of(
+                                new Line(
+                                        LocalizedText.of("Chablis"), new Amount(45_000), 2, null)));
 
         for (var language : Languages.all()) {
             assertThat(WRITER.preview(instructions, language).text())

@@ -26,12 +26,18 @@ record SampleMails(int count, int listSize, boolean flag, boolean hasOptional) {
 
     private static final Map<Class<?>, Object> VALUES =
             Map.of(
-                    Amount.class, new Amount(1_250),
-                    String.class, "text",
-                    LocalizedText.class, LocalizedText.of("text"),
-                    UUID.class, ORDER.value(),
-                    Instant.class, DUE,
-                    BigDecimal.class, BigDecimal.TEN);
+                    Amount.class,
+                    new Amount(1_250),
+                    String.class,
+                    "text",
+                    LocalizedText.class,
+                    LocalizedText.of("text"),
+                    UUID.class,
+                    ORDER.value(),
+                    Instant.class,
+                    DUE,
+                    BigDecimal.class,
+                    BigDecimal.TEN);
 
     MailContent of(Class<? extends MailContent> type) throws ReflectiveOperationException {
         return type.cast(sample(type));
@@ -63,6 +69,7 @@ record SampleMails(int count, int listSize, boolean flag, boolean hasOptional) {
     /// The mail about a replacement would leave the contract out.
     private boolean isLeftOut(RecordComponent component) {
         return component.getName().equals("replaces")
-                || (!hasOptional && component.getAnnotatedType().isAnnotationPresent(Nullable.class));
+                || (!hasOptional
+                        && component.getAnnotatedType().isAnnotationPresent(Nullable.class));
     }
 }

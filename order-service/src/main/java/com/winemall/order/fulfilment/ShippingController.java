@@ -48,7 +48,11 @@ class ShippingController {
     private final Clock clock;
 
     ShippingController(
-            OrderBatches batches, Supplier<OrderSettings> settings, Carriers carriers, OrderList list, Clock clock) {
+            OrderBatches batches,
+            Supplier<OrderSettings> settings,
+            Carriers carriers,
+            OrderList list,
+            Clock clock) {
         this.batches = batches;
         this.settings = settings;
         this.carriers = carriers;

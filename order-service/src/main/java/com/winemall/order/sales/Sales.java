@@ -66,7 +66,8 @@ public interface Sales {
     ///
     /// @param onlyCurrent whether to leave out the offers of which no item is planned or open
     /// @param after the id of the sale before the first one; null for the start
-    List<Sale> page(SaleKind kind, boolean onlyCurrent, @Nullable UUID after, long offset, int size);
+    List<Sale> page(
+            SaleKind kind, boolean onlyCurrent, @Nullable UUID after, long offset, int size);
 
     long count(SaleKind kind, boolean onlyCurrent);
 }

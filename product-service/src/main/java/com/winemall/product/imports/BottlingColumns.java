@@ -75,10 +75,15 @@ final class BottlingColumns {
         this.thisYear = thisYear;
         this.unit = unit();
         for (var row : file.has(SIZE) ? List.<MappedFile.Row>of() : file.rows()) {
-            pricesOfNamesakes.computeIfAbsent(identity(row::get), _ -> new HashSet<>()).add(row.get("price"));
+            pricesOfNamesakes
+                    .computeIfAbsent(identity(row::get), _ -> new HashSet<>())
+                    .add(row.get("price"));
         }
         this.asksAboutPrices = PriceColumn.isAskedAbout(file, mode);
-        var answers = asksAboutPrices ? List.of("BOTTLE", "CASE", ALWAYS_CASE) : List.of("BOTTLE", "CASE");
+        var answers =
+                asksAboutPrices
+                        ? List.of("BOTTLE", "CASE", ALWAYS_CASE)
+                        : List.of("BOTTLE", "CASE");
         this.pricePer =
                 Question.aboutColumn(
                         PACK,
@@ -135,8 +140,8 @@ final class BottlingColumns {
                 .provenByValues();
     }
 
-    /// This is for the calls that do not always ask. A case in the name or the size is what is sold.
-    /// A column of cases may only say how the supplier ships.
+    /// This is for the calls that do not always ask. A case in the name or the size is what is
+    /// sold. A column of cases may only say how the supplier ships.
     private @Nullable PricePer presumedPricePer(ImportMode mode) {
         if (mode != ImportMode.ROW_BY_ROW || !file.has("price") || file.title(PACK).equals(PACK)) {
             return PricePer.CASE;
@@ -171,7 +176,9 @@ final class BottlingColumns {
         putPack(row, first(row, PACK, stated.packs), stated);
         // A wine that a list without sizes has at several prices probably comes in several sizes.
         if (stated.sizes.isEmpty()
-                && (file.has(SIZE) || pricesOfNamesakes.getOrDefault(identity(row::text), Set.of()).size() > 1)) {
+                && (file.has(SIZE)
+                        || pricesOfNamesakes.getOrDefault(identity(row::text), Set.of()).size()
+                                > 1)) {
             row.infer(SIZE, Bottling.BOTTLE_ML_DEFAULT);
         }
         if (row.mayComplete()) {
@@ -185,7 +192,9 @@ final class BottlingColumns {
     }
 
     private static List<String> identity(UnaryOperator<String> cell) {
-        return Stream.of("name", "restOfName", "producer", "type", VINTAGE, PACK, "variant").map(cell).toList();
+        return Stream.of("name", "restOfName", "producer", "type", VINTAGE, PACK, "variant")
+                .map(cell)
+                .toList();
     }
 
     private void readVariant(WrittenRow row, String text, Stated stated) {

@@ -66,7 +66,9 @@ class CompleteDraftsHandler {
                 incomplete.add(checked);
             } else if (known.find(step.cells()).isEmpty()) {
                 known.add(step.cells());
-                complete.computeIfAbsent(Optional.ofNullable(draft.importId()), _ -> new ArrayList<>()).add(checked);
+                complete.computeIfAbsent(
+                                Optional.ofNullable(draft.importId()), _ -> new ArrayList<>())
+                        .add(checked);
             } else {
                 duplicates++;
             }
@@ -76,7 +78,8 @@ class CompleteDraftsHandler {
         for (var group : complete.entrySet()) {
             created += store(group.getKey().orElse(null), group.getValue(), publish);
         }
-        return Optional.of(new CompletedDrafts(created, found.size() - created - duplicates, duplicates));
+        return Optional.of(
+                new CompletedDrafts(created, found.size() - created - duplicates, duplicates));
     }
 
     private int store(@Nullable UUID importId, List<IncompleteWine> wines, boolean publish) {
@@ -97,7 +100,7 @@ class CompleteDraftsHandler {
 
     /// @param created the drafts that are wines now
     /// @param incomplete those that still lack something
-    /// @param duplicates those that stay as they were, because the shop has the wine that they would
-    ///   become
+    /// @param duplicates those that stay as they were, because the shop has the wine that they
+    ///   would become
     record CompletedDrafts(int created, int incomplete, int duplicates) {}
 }

@@ -15,8 +15,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Reads the headings between the rows of a list, such as `FRANCE - RED`, and gives what they say to
-/// the wines below them. A heading is a row with a single text.
+/// Reads the headings between the rows of a list, such as `FRANCE - RED`, and gives what they say
+/// to the wines below them. A heading is a row with a single text.
 final class Headings {
 
     /// The field under which a row gets the name of the [WineType] that its headings give.
@@ -39,7 +39,9 @@ final class Headings {
                     FIELD,
                     Question.Kind.HEADINGS,
                     "",
-                    Stream.of(PRODUCER, REGION, WINE, Question.NONE).map(ReadingOption::of).toList(),
+                    Stream.of(PRODUCER, REGION, WINE, Question.NONE)
+                            .map(ReadingOption::of)
+                            .toList(),
                     null);
 
     private final List<String> titles;
@@ -94,7 +96,10 @@ final class Headings {
         var presumed = TypeWords.of(text).meaning(true);
         if (presumed == null || presumed.equals(Question.NONE)) {
             if (WrittenWords.countryAmong(text).isPresent()) {
-                presumed = presumed != null || WrittenWords.wholeCountry(text).isPresent() ? COUNTRY : null;
+                presumed =
+                        presumed != null || WrittenWords.wholeCountry(text).isPresent()
+                                ? COUNTRY
+                                : null;
             } else if (Places.isPlace(text)) {
                 presumed = REGION;
             } else if (presumed == null) {
@@ -117,11 +122,16 @@ final class Headings {
             case PRODUCER -> values.put("producer", text);
             case REGION -> values.put("region", text);
             default -> {
-                values.put(answer.equals(COUNTRY) ? "country" : TYPE, answer.equals(COUNTRY) ? text : answer);
-                WrittenWords.countryAmong(text).or(() -> Places.countryIn(text)).ifPresent(it -> values.put("country", it));
+                values.put(
+                        answer.equals(COUNTRY) ? "country" : TYPE,
+                        answer.equals(COUNTRY) ? text : answer);
+                WrittenWords.countryAmong(text)
+                        .or(() -> Places.countryIn(text))
+                        .ifPresent(it -> values.put("country", it));
                 Stream.of(text.split("[>:/,;()|·–]| - "))
                         .map(String::strip)
-                        .filter(it -> Places.isPlace(it) && !TermList.REGIONS.recognised(it).isEmpty())
+                        .filter(it ->
+                                Places.isPlace(it) && !TermList.REGIONS.recognised(it).isEmpty())
                         .findFirst()
                         .ifPresent(it -> values.put("region", it));
             }
@@ -156,6 +166,7 @@ final class Headings {
 
     private static SheetRow leftOut(MappedFile.Row row, String name, Code code, String heading) {
         var remark = ImportRemark.of(FIELD, code, heading, "has no answer that gives a wine");
-        return new SheetRow(row.number(), Map.of("name", name), Map.of(), List.of(remark), row::get);
+        return new SheetRow(
+                row.number(), Map.of("name", name), Map.of(), List.of(remark), row::get);
     }
 }

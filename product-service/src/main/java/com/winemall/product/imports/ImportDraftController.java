@@ -53,7 +53,8 @@ class ImportDraftController {
     @RolesAllowed("ADMIN")
     @GetMapping
     ImportDrafts all() {
-        return new ImportDrafts(drafts.count(), drafts.first(LISTED_MAX).stream().map(ImportDraft::of).toList());
+        return new ImportDrafts(
+                drafts.count(), drafts.first(LISTED_MAX).stream().map(ImportDraft::of).toList());
     }
 
     @Operation(
@@ -93,7 +94,8 @@ class ImportDraftController {
 
     /// @param row of its file, as a spreadsheet shows it
     /// @param wine its main cells, as the shop's own file has them
-    record ImportDraft(ProductId id, int row, Map<String, String> wine, List<ImportRemark> remarks) {
+    record ImportDraft(
+            ProductId id, int row, Map<String, String> wine, List<ImportRemark> remarks) {
 
         static ImportDraft of(IncompleteWine draft) {
             var cells = new HashMap<>(draft.step().cells());
@@ -102,7 +104,8 @@ class ImportDraftController {
         }
     }
 
-    record DraftSelection(@NotNull @Size(min = 1, max = ImportWriter.BATCH) List<@NotNull UUID> ids) {}
+    record DraftSelection(
+            @NotNull @Size(min = 1, max = ImportWriter.BATCH) List<@NotNull UUID> ids) {}
 
     record DraftCompletion(
             @NotNull @Size(min = 1, max = ImportWriter.BATCH) List<@NotNull UUID> ids,
@@ -117,7 +120,9 @@ class ImportDraftController {
             @Nullable Boolean publish) {
 
         Map<String, String> cells() {
-            var cells = new ImportOptions(producer, type, country, bottleMl, price, null, null, null).cells();
+            var cells =
+                    new ImportOptions(producer, type, country, bottleMl, price, null, null, null)
+                            .cells();
             cells.put("name", Objects.toString(name, "").strip());
             cells.put("vintage", Objects.toString(vintage, ""));
             cells.put("packSize", Objects.toString(packSize, ""));

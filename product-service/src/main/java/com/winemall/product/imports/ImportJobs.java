@@ -229,7 +229,8 @@ class ImportJobs implements PollingJob {
         return true;
     }
 
-    /// Counts completed drafts among the wines of their import, so that it can publish and undo them.
+    /// Counts completed drafts among the wines of their import, so that it can publish and undo
+    /// them.
     @Transactional(propagation = Propagation.MANDATORY)
     public void addCompleted(UUID id, ImportWriter.Stored stored, Set<ProductId> heldBack) {
         imported.add(id, stored, heldBack);

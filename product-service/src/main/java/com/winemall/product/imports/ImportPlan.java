@@ -117,7 +117,8 @@ final class ImportPlan {
     }
 
     private static boolean hasSameNames(Map<String, String> wine, Map<String, String> cells) {
-        return Stream.of("name", "producer").allMatch(it -> Objects.equals(wine.get(it), cells.get(it)));
+        return Stream.of("name", "producer")
+                .allMatch(it -> Objects.equals(wine.get(it), cells.get(it)));
     }
 
     /// Returns the wine that has the row's SKU, if the row is another vintage or size of it.
@@ -276,7 +277,9 @@ final class ImportPlan {
                             Code.DUPLICATE,
                             String.valueOf(first.number()),
                             "is the same wine as in row " + first.number()));
-            return mayBeOther ? add(row, cells, remarks) : PlannedRow.leftOut(row.number(), wine, remarks);
+            return mayBeOther
+                    ? add(row, cells, remarks)
+                    : PlannedRow.leftOut(row.number(), wine, remarks);
         }
         remarks.removeIf(remark -> row.repeats(wine, remark.field()));
         keepOnlyChanges(row, cells, wine);

@@ -32,7 +32,8 @@ record ImportRemark(String field, Code code, boolean fault, String value, String
         return remarks.stream().anyMatch(ImportRemark::fault);
     }
 
-    /// A row with a fault is left out, or becomes an [IncompleteWine]. A row that has only warnings is imported.
+    /// A row with a fault is left out, or becomes an [IncompleteWine]. A row that has only warnings
+    /// is imported.
     enum Code {
         MISSING(true),
         INVALID(true),

@@ -26,7 +26,15 @@ record IncompleteWine(
 
     /// A wine must not go on sale without these fields, or with a default in place of their cells.
     private static final Set<String> ESSENTIAL =
-            Set.of("name", "producer", "type", "country", "price", "vintage", "bottleMl", "packSize");
+            Set.of(
+                    "name",
+                    "producer",
+                    "type",
+                    "country",
+                    "price",
+                    "vintage",
+                    "bottleMl",
+                    "packSize");
 
     private static final Set<String> VISIBILITY =
             Set.of(ProductSheet.STATUS, ProductSheet.FOR_SALE, "archived");
@@ -46,7 +54,8 @@ record IncompleteWine(
             return remark.ignored();
         });
         cells.entrySet()
-                .removeIf(it -> !ESSENTIAL.contains(it.getKey()) && it.getValue().contains("\uFFFD"));
+                .removeIf(
+                        it -> !ESSENTIAL.contains(it.getKey()) && it.getValue().contains("\uFFFD"));
     }
 
     /// Returns the step without the cells that have faults. The name stays, because the merchant
@@ -70,8 +79,8 @@ record IncompleteWine(
         return remarks.stream().filter(ImportRemark::fault).map(ImportRemark::field).toList();
     }
 
-    /// Fills in what the draft lacks, and a producer for which its name was taken. What the file has
-    /// stated stays, so that one set of values can go to drafts that lack different things.
+    /// Fills in what the draft lacks, and a producer for which its name was taken. What the file
+    /// has stated stays, so that one set of values can go to drafts that lack different things.
     IncompleteWine with(Map<String, String> values) {
         Map<String, String> cells = new HashMap<>(step.cells());
         List<ImportRemark> open = new ArrayList<>();
@@ -79,7 +88,8 @@ record IncompleteWine(
             var value = values.get(remark.field());
             if (value == null || !(remark.fault() || remark.code() == Code.NO_PRODUCER)) {
                 open.add(remark);
-            } else if (remark.field().equals("vintage") && value.equals(WrittenNumbers.NON_VINTAGE)) {
+            } else if (remark.field().equals("vintage")
+                    && value.equals(WrittenNumbers.NON_VINTAGE)) {
                 cells.put("nonVintage", "true");
             } else {
                 cells.put(remark.field(), value);

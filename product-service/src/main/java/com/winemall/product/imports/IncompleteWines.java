@@ -26,8 +26,8 @@ class IncompleteWines {
         this.json = json;
     }
 
-    /// Adds the drafts of a list, and deletes the earlier drafts of its wines, so that the same or a
-    /// corrected file leaves none twice.
+    /// Adds the drafts of a list, and deletes the earlier drafts of its wines, so that the same or
+    /// a corrected file leaves none twice.
     void replace(UUID importId, List<PlannedRow> planned, Map<ProductId, List<String>> photos) {
         var byName =
                 planned.stream()
@@ -45,7 +45,11 @@ class IncompleteWines {
                         .filter(it -> it.outcome() == Outcome.INCOMPLETE)
                         .map(it -> {
                             var step = Objects.requireNonNull(it.step());
-                            return new IncompleteWine(importId, step, it.remarks(), photos.getOrDefault(step.id(), List.of()));
+                            return new IncompleteWine(
+                                    importId,
+                                    step,
+                                    it.remarks(),
+                                    photos.getOrDefault(step.id(), List.of()));
                         })
                         .toList());
     }
@@ -74,7 +78,8 @@ class IncompleteWines {
     }
 
     List<IncompleteWine> lock(List<ProductId> ids) {
-        return read("where id = any(?::uuid[]) order by id for update", texts(ids, ProductId::value));
+        return read(
+                "where id = any(?::uuid[]) order by id for update", texts(ids, ProductId::value));
     }
 
     int count() {
@@ -92,13 +97,17 @@ class IncompleteWines {
     }
 
     private List<IncompleteWine> read(String clauses, Object parameter) {
-        return jdbc.sql("select import_id, step, remarks, photos from product_import_draft " + clauses)
+        return jdbc.sql(
+                        "select import_id, step, remarks, photos from product_import_draft "
+                                + clauses)
                 .param(parameter)
                 .query((row, _) ->
                         new IncompleteWine(
                                 row.getObject("import_id", UUID.class),
                                 json.readValue(row.getString("step"), ImportStep.class),
-                                List.of(json.readValue(row.getString("remarks"), ImportRemark[].class)),
+                                List.of(
+                                        json.readValue(
+                                                row.getString("remarks"), ImportRemark[].class)),
                                 List.of(json.readValue(row.getString("photos"), String[].class))))
                 .list();
     }

@@ -56,7 +56,7 @@ final class PriceColumn {
     private final double median;
     private final @Nullable Question unit;
     private final @Nullable Question vat;
-    
+
     /// Null if the shop has no rate, so that prices without VAT cannot be converted.
     private final @Nullable BigDecimal vatFactor;
 
@@ -66,7 +66,8 @@ final class PriceColumn {
             @Nullable BigDecimal vatPercent,
             ImportOptions options,
             ImportMode mode) {
-        this.vatFactor = vatPercent == null ? null : BigDecimal.ONE.add(vatPercent.movePointLeft(2));
+        this.vatFactor =
+                vatPercent == null ? null : BigDecimal.ONE.add(vatPercent.movePointLeft(2));
         this.currency = currency;
         this.options = options;
         var title = file.title(FIELD);
@@ -246,7 +247,8 @@ final class PriceColumn {
 
     private BigDecimal gross(BigDecimal number, Unit chosen, Vat tax) {
         var minor = minor(number, chosen);
-        return rounded(tax == Vat.EXCLUDED ? minor.multiply(Objects.requireNonNull(vatFactor)) : minor);
+        return rounded(
+                tax == Vat.EXCLUDED ? minor.multiply(Objects.requireNonNull(vatFactor)) : minor);
     }
 
     private static BigDecimal rounded(BigDecimal minor) {

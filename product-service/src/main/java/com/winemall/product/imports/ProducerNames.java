@@ -20,9 +20,28 @@ final class ProducerNames {
     /// The words at the end of a producer that its wines' names often leave out.
     private static final Set<String> KINDS_OF_HOUSE =
             Set.of(
-                    "vineyard", "vineyards", "winery", "wine", "wines", "cellar", "cellars",
-                    "estate", "estates", "family", "company", "co", "bodega", "bodegas", "celler",
-                    "vinedos", "viticultores", "vins", "vignobles", "vini", "vinhos", "weingut");
+                    "vineyard",
+                    "vineyards",
+                    "winery",
+                    "wine",
+                    "wines",
+                    "cellar",
+                    "cellars",
+                    "estate",
+                    "estates",
+                    "family",
+                    "company",
+                    "co",
+                    "bodega",
+                    "bodegas",
+                    "celler",
+                    "vinedos",
+                    "viticultores",
+                    "vins",
+                    "vignobles",
+                    "vini",
+                    "vinhos",
+                    "weingut");
 
     private ProducerNames() {}
 
@@ -31,7 +50,10 @@ final class ProducerNames {
     static void align(Map<String, String> cells) {
         var name = cells.getOrDefault("name", "");
         var producer = cells.getOrDefault("producer", "");
-        if (name.isEmpty() || producer.isEmpty() || name.length() > LENGTH_MAX || producer.length() > LENGTH_MAX) {
+        if (name.isEmpty()
+                || producer.isEmpty()
+                || name.length() > LENGTH_MAX
+                || producer.length() > LENGTH_MAX) {
             return;
         }
         var parts = WITH_ADDITION.matcher(producer);
@@ -40,7 +62,9 @@ final class ProducerNames {
             if (isPlace && WrittenWords.wholeCountry(parts.group(2)).isEmpty()) {
                 cells.putIfAbsent("region", parts.group(2));
             }
-            if (isPlace || (SearchText.folded(name) + " ").startsWith(SearchText.folded(parts.group(1)) + " ")) {
+            if (isPlace
+                    || (SearchText.folded(name) + " ")
+                            .startsWith(SearchText.folded(parts.group(1)) + " ")) {
                 producer = parts.group(1);
             }
         }
@@ -57,7 +81,10 @@ final class ProducerNames {
             for (int from = 0; from < (skipped == 0 ? name.size() : 1); from++) {
                 for (int to = name.size(); to > from && !folded.get(from).isEmpty(); to--) {
                     if (String.join("", folded.subList(from, to)).equals(wanted)) {
-                        return Stream.of(name.subList(0, from), shared, name.subList(to, name.size()))
+                        return Stream.of(
+                                        name.subList(0, from),
+                                        shared,
+                                        name.subList(to, name.size()))
                                 .flatMap(List::stream)
                                 .collect(Collectors.joining(" "));
                     }
@@ -77,7 +104,9 @@ final class ProducerNames {
         var rest = name.stream().skip(own).toList();
         boolean isShortened =
                 SearchText.joined(String.join(" ", name.stream().limit(own).toList()))
-                                .equals(SearchText.joined(String.join(" ", producer.subList(0, own))))
+                                .equals(
+                                        SearchText.joined(
+                                                String.join(" ", producer.subList(0, own))))
                         && rest.stream().limit(1).noneMatch(ProducerNames::isKindOfHouse);
         return String.join(
                 " ", isShortened ? Stream.concat(producer.stream(), rest.stream()).toList() : name);

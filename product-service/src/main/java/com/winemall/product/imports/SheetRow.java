@@ -25,7 +25,9 @@ record SheetRow(
     /// Whether the row is no wine, or may be none.
     boolean isSkipped() {
         return remarks.stream()
-                .anyMatch(it -> it.code() == ImportRemark.Code.SKIPPED || it.field().equals(Headings.FIELD));
+                .anyMatch(it ->
+                        it.code() == ImportRemark.Code.SKIPPED
+                                || it.field().equals(Headings.FIELD));
     }
 
     boolean hasId() {

@@ -35,8 +35,12 @@ final class TypeColumns {
         row.take(FIELD);
         // Many lists call a Champagne white, and tell its type only by its region.
         boolean asksPlaces =
-                row.isGuided() && sources.stream().noneMatch(it -> words(row.text(it)).namesStyle());
-        var places = PLACES.stream().filter(it -> asksPlaces && words(row.text(it)).namesStyle()).toList();
+                row.isGuided()
+                        && sources.stream().noneMatch(it -> words(row.text(it)).namesStyle());
+        var places =
+                PLACES.stream()
+                        .filter(it -> asksPlaces && words(row.text(it)).namesStyle())
+                        .toList();
         var asked =
                 Stream.concat(sources.stream(), places.stream())
                         .filter(it -> !row.text(it).isEmpty())

@@ -19,7 +19,9 @@ final class WineListLayout {
     static final ImportLayout OF_PROGRAMS =
             new ImportLayout(
                     "wines",
-                    fields().stream().filter(it -> !it.name().matches("price\\d+|archived|photos")).toList(),
+                    fields().stream()
+                            .filter(it -> !it.name().matches("price\\d+|archived|photos"))
+                            .toList(),
                     false);
 
     private WineListLayout() {}

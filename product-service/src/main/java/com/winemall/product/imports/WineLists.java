@@ -39,7 +39,11 @@ class WineLists {
 
     /// Reads a file by the merchant's choice of columns and answers.
     WineList chosen(
-            byte[] file, ColumnChoice choice, ImportOptions options, String answers, boolean isGuided) {
+            byte[] file,
+            ColumnChoice choice,
+            ImportOptions options,
+            String answers,
+            boolean isGuided) {
         var sheet = sheet(file);
         var mapped = choices.read(WineListLayout.LAYOUT, sheet, choice);
         var readings =

@@ -216,7 +216,12 @@ class PriceChanges implements RetentionPolicyProvider {
     }
 
     private enum Step {
-        APPLY("old_price", "new_price", Outcome.PLANNED, Outcome.APPLIED, Outcome.CHANGED_MEANWHILE),
+        APPLY(
+                "old_price",
+                "new_price",
+                Outcome.PLANNED,
+                Outcome.APPLIED,
+                Outcome.CHANGED_MEANWHILE),
         UNDO("new_price", "old_price", Outcome.APPLIED, Outcome.UNDONE, Outcome.KEPT);
 
         final String fromColumn;

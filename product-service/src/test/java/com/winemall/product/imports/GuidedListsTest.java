@@ -51,7 +51,10 @@ class GuidedListsTest {
 
         assertThat(rows(plan(file, null, "PRICE_PER", "ALWAYS_CASE"), "packSize price"))
                 .containsExactly("INCOMPLETE packSize:OPEN_QUESTION", "12|15000");
-        assertThat(rows(plan(file, null, "PRICE_PER", "ALWAYS_CASE", "CASE_SIZE", "6"), "packSize price"))
+        assertThat(
+                        rows(
+                                plan(file, null, "PRICE_PER", "ALWAYS_CASE", "CASE_SIZE", "6"),
+                                "packSize price"))
                 .containsExactly("6|9000", "12|15000");
     }
 
@@ -67,7 +70,15 @@ class GuidedListsTest {
 
         assertThat(rows(plan(file, null), "bottleMl packSize price status"))
                 .containsExactly("||1400|", "1500||3300|", "|6|7800|ARCHIVED");
-        assertThat(rows(plan(file.replace("Regular", "Half bottle"), null, "PRICE_PER", "BOTTLE"), "packSize").getLast())
+        assertThat(
+                        rows(
+                                        plan(
+                                                file.replace("Regular", "Half bottle"),
+                                                null,
+                                                "PRICE_PER",
+                                                "BOTTLE"),
+                                        "packSize")
+                                .getLast())
                 .isEqualTo("1 packSize:CONTRADICTED");
     }
 
@@ -84,7 +95,14 @@ class GuidedListsTest {
                         Caillou;Oiseau;White;France;Burgundy;25
                         """;
 
-        assertThat(rows(plan(file, "name:1,producer:2,type:3,country:4,price:6," + field + ":5"), "type"))
+        assertThat(
+                        rows(
+                                plan(
+                                        file,
+                                        "name:1,producer:2,type:3,country:4,price:6,"
+                                                + field
+                                                + ":5"),
+                                "type"))
                 .containsExactly("SPARKLING", "FORTIFIED", "DESSERT", "WHITE");
     }
 
@@ -128,7 +146,8 @@ class GuidedListsTest {
     void the_name_spells_the_producer_as_the_producer_does(String cells, String wine) {
         var file = TITLES + "Price\n" + cells + ";Red;France;20";
 
-        assertThat(rows(shop.store(plan(file, null)), "producer name region")).containsExactly(wine);
+        assertThat(rows(shop.store(plan(file, null)), "producer name region"))
+                .containsExactly(wine);
         assertThat(rows(plan(file, null), "")).containsExactly("UNCHANGED");
     }
 
@@ -177,7 +196,9 @@ class GuidedListsTest {
         var file = "Wine;Price\nFrance - Red;\nMaison Oiseau;\nCaillou;29\nMaison Plume;\nGalet;19";
 
         assertThat(rows(plan(file, null), "type").subList(0, 2))
-                .containsExactly("LEFT_OUT heading:OPEN_QUESTION", "INCOMPLETE producer:NO_PRODUCER type:MISSING");
+                .containsExactly(
+                        "LEFT_OUT heading:OPEN_QUESTION",
+                        "INCOMPLETE producer:NO_PRODUCER type:MISSING");
         assertThat(rows(plan(file, null, "HEADINGS", "PRODUCER"), "producer name type"))
                 .containsExactly("Maison Oiseau|Caillou|RED", "Maison Plume|Galet|RED");
     }
@@ -186,7 +207,12 @@ class GuidedListsTest {
     void a_name_may_stand_in_two_columns() {
         var file = TITLES + "Cuvée;Price\nAmsel;Vogel;Red;Germany;Alte Reben 2020;19";
 
-        assertThat(rows(plan(file, "name:1,producer:2,type:3,country:4,restOfName:5,price:6"), "name vintage"))
+        assertThat(
+                        rows(
+                                plan(
+                                        file,
+                                        "name:1,producer:2,type:3,country:4,restOfName:5,price:6"),
+                                "name vintage"))
                 .containsExactly("Amsel Alte Reben|2020");
     }
 
@@ -194,7 +220,13 @@ class GuidedListsTest {
     void the_same_wine_at_another_price_is_a_draft_that_lacks_its_size() {
         var row = "\nAmsel;Vogel;Red;Germany;";
 
-        assertThat(rows(plan(TITLES + "Price" + row + 19 + row + 41 + row + 90 + row + 19, null), "price"))
+        assertThat(
+                        rows(
+                                plan(
+                                        TITLES + "Price" + row + 19 + row + 41 + row + 90 + row
+                                                + 19,
+                                        null),
+                                "price"))
                 .containsExactly(
                         "1900 bottleMl:INFERRED",
                         "INCOMPLETE bottleMl:DUPLICATE",
@@ -213,7 +245,8 @@ class GuidedListsTest {
                         """;
 
         assertThat(rows(plan(file, null), "sku bottleMl price initialStock"))
-                .containsExactly("V1|750|1900|9", "V1-1500ml|1500|4100|0 sku:NEW_NUMBER", "V2|375|800|4");
+                .containsExactly(
+                        "V1|750|1900|9", "V1-1500ml|1500|4100|0 sku:NEW_NUMBER", "V2|375|800|4");
     }
 
     @Test
@@ -286,8 +319,8 @@ class GuidedListsTest {
         assertThat(rows(plan(file, null), "type")).containsExactly("FORTIFIED type:CONTRADICTED");
     }
 
-    /// @param answers pairs of a question and its answer. Otherwise the prices are for what each row
-    ///   names, and include VAT
+    /// @param answers pairs of a question and its answer. Otherwise the prices are for what each
+    ///   row names, and include VAT
     private List<PlannedRow> plan(String file, String columns, String... answers) {
         var given = new HashMap<>(USUAL_ANSWERS);
         for (int at = 0; at < answers.length; at += 2) {

@@ -48,7 +48,13 @@ final class PlannedLists {
     }
 
     ImportPreview preview(String file, Readings readings) {
-        var list = list(file.getBytes(UTF_8), ImportOptions.NONE, ImportMode.ROW_BY_ROW, readings, null);
+        var list =
+                list(
+                        file.getBytes(UTF_8),
+                        ImportOptions.NONE,
+                        ImportMode.ROW_BY_ROW,
+                        readings,
+                        null);
         return ImportPreview.of(plan(list), list);
     }
 
@@ -64,13 +70,22 @@ final class PlannedLists {
             String file, String columns, ImportOptions options, Map<String, String> answers) {
         Map<String, String> given = new HashMap<>();
         while (true) {
-            var list = list(file.getBytes(UTF_8), options, ImportMode.GUIDED, new Readings(given, Map.of()), columns);
+            var list =
+                    list(
+                            file.getBytes(UTF_8),
+                            options,
+                            ImportMode.GUIDED,
+                            new Readings(given, Map.of()),
+                            columns);
             var planned = plan(list);
             var before = Map.copyOf(given);
             for (var reading : list.readings().of(list.file())) {
                 for (var question : reading.questions()) {
-                    var subject = question.word() == null ? question.kind().name() : question.word();
-                    given.computeIfAbsent(question.id(), _ -> answers.getOrDefault(subject, answers.get(reading.field())));
+                    var subject =
+                            question.word() == null ? question.kind().name() : question.word();
+                    given.computeIfAbsent(
+                            question.id(),
+                            _ -> answers.getOrDefault(subject, answers.get(reading.field())));
                 }
             }
             if (given.equals(before)) {
@@ -79,10 +94,17 @@ final class PlannedLists {
         }
     }
 
-    private WineList list(byte[] file, ImportOptions options, ImportMode mode, Readings readings, String columns) {
+    private WineList list(
+            byte[] file,
+            ImportOptions options,
+            ImportMode mode,
+            Readings readings,
+            String columns) {
         var sheet = WineLists.sheet(file);
-        var mapped = ColumnMapping.read(WineListLayout.LAYOUT, sheet, new ColumnChoice(null, columns));
-        return new WineList(sheet, mapped, options, mode, readings, currency, BigDecimal.valueOf(20), 2026);
+        var mapped =
+                ColumnMapping.read(WineListLayout.LAYOUT, sheet, new ColumnChoice(null, columns));
+        return new WineList(
+                sheet, mapped, options, mode, readings, currency, BigDecimal.valueOf(20), 2026);
     }
 
     private List<PlannedRow> plan(WineList list) {
@@ -143,6 +165,8 @@ final class PlannedLists {
     }
 
     static List<String> rows(List<PlannedRow> rows, String columns) {
-        return rows.stream().map(row -> verdict(row).replace("CREATED", cells(row, columns))).toList();
+        return rows.stream()
+                .map(row -> verdict(row).replace("CREATED", cells(row, columns)))
+                .toList();
     }
 }

@@ -97,8 +97,7 @@ class ShopListsTest {
                 Amsel Whisky,Beispiel,France,Sherry,42.50
                 """;
 
-        assertThat(rows("EUR", file, "type"))
-                .containsExactly("FORTIFIED type:CONTRADICTED");
+        assertThat(rows("EUR", file, "type")).containsExactly("FORTIFIED type:CONTRADICTED");
     }
 
     @Test

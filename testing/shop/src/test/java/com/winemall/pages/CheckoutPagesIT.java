@@ -65,8 +65,7 @@ class CheckoutPagesIT extends ShoppingTest {
                         "name", "Mainland",
                         "countries", List.of("KR"),
                         "postalCodes", List.of(),
-                        "prices",
-                                List.of(Map.of("upTo", 1, "cost", 3_000), Map.of("cost", 6_000)));
+                        "prices", List.of(Map.of("upTo", 1, "cost", 3_000), Map.of("cost", 6_000)));
         merchant.changeSettings("delivery", it -> it.set("zones", json(List.of(mainland))));
         open(addWine(7));
         checkOut();

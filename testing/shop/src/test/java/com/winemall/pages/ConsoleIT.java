@@ -507,7 +507,8 @@ class ConsoleIT extends ConsoleTest {
         button("Retry all").click();
         page.getByRole(AriaRole.DIALOG).locator("button.danger").click();
 
-        var result = new Locator.FilterOptions().setHasText("1 done and 0 failed, out of 1 message");
+        var result =
+                new Locator.FilterOptions().setHasText("1 done and 0 failed, out of 1 message");
         assertThat(page.getByRole(AriaRole.STATUS).filter(result)).isVisible();
         assertThat(sentChanges()).singleElement().asString().startsWith(redrive);
     }

@@ -73,7 +73,8 @@ class PriceChangePagesIT extends ConsoleTest {
 
     private Wine add(String name, int price, int packSize) {
         return merchant.addWine(
-                1, Map.of("producer", producer, "name", name, "price", price, "packSize", packSize));
+                1,
+                Map.of("producer", producer, "name", name, "price", price, "packSize", packSize));
     }
 
     private void setPrice(Wine wine, int price) {

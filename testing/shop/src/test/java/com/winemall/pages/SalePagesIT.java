@@ -106,7 +106,9 @@ class SalePagesIT extends ConsoleTest {
         var other = shop.newShopper().login();
         var words = Map.of("en", "Spring");
         var draft = Map.of("subject", words, "message", words, "eventId", allocation.id());
-        var announcement = "/api/announcements/" + merchant.post("/api/announcements", draft).get("id").asString();
+        var announcement =
+                "/api/announcements/"
+                        + merchant.post("/api/announcements", draft).get("id").asString();
 
         open("/allocations");
 
@@ -139,12 +141,25 @@ class SalePagesIT extends ConsoleTest {
     void the_first_page_and_today_show_each_current_sale_with_its_next_deadline() {
         var now = shop.now();
         var entriesUntil = now.plus(Duration.ofDays(2));
-        var times = Map.of("entriesUntil", entriesUntil, "drawAt", now.plus(Duration.ofDays(3)), "usesBeacon", false);
+        var times =
+                Map.of(
+                        "entriesUntil",
+                        entriesUntil,
+                        "drawAt",
+                        now.plus(Duration.ofDays(3)),
+                        "usesBeacon",
+                        false);
         var ballot =
                 merchant.openSale(
                         merchant.addWine(6),
                         6,
-                        Map.of("kind", "BALLOT", "ballot", times, "endsAt", now.plus(Duration.ofDays(4))));
+                        Map.of(
+                                "kind",
+                                "BALLOT",
+                                "ballot",
+                                times,
+                                "endsAt",
+                                now.plus(Duration.ofDays(4))));
         var planned = planRelease(merchant.addWine(6), 6, Map.of());
         var open = merchant.openSale(merchant.addWine(6), 6, Map.of());
         var ended = merchant.openSale(merchant.addWine(6), 6, Map.of());
@@ -179,7 +194,8 @@ class SalePagesIT extends ConsoleTest {
 
     private static FilePayload picture() throws IOException {
         var file = new ByteArrayOutputStream();
-        ImageIO.write(new BufferedImage(PICTURE_WIDTH, 300, BufferedImage.TYPE_INT_RGB), "png", file);
+        ImageIO.write(
+                new BufferedImage(PICTURE_WIDTH, 300, BufferedImage.TYPE_INT_RGB), "png", file);
         return new FilePayload("hill.png", "image/png", file.toByteArray());
     }
 }

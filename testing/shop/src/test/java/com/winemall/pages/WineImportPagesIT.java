@@ -31,7 +31,8 @@ class WineImportPagesIT extends ConsoleTest {
     private static final String PAGE = "/console/wine-import";
     private static final String JOBS = "/api/products/imports/jobs";
 
-    private static final Page.GetByLabelOptions EXACT_LABEL = new Page.GetByLabelOptions().setExact(true);
+    private static final Page.GetByLabelOptions EXACT_LABEL =
+            new Page.GetByLabelOptions().setExact(true);
 
     private final String producer = unique("Maison");
 
@@ -99,7 +100,10 @@ class WineImportPagesIT extends ConsoleTest {
                                                 + " "
                                                 + it.get("status").asString()))
                 .containsExactlyInAnyOrder(
-                        "Clos du Merle PUBLISHED", "Clos du Merle DRAFT", "Eau de Merle DRAFT", "포도주 DRAFT");
+                        "Clos du Merle PUBLISHED",
+                        "Clos du Merle DRAFT",
+                        "Eau de Merle DRAFT",
+                        "포도주 DRAFT");
 
         page.route(
                 "**/cancellation",
@@ -274,7 +278,12 @@ class WineImportPagesIT extends ConsoleTest {
         dialog().locator(".primary").click();
 
         assertThat(page.getByText("2 drafts have become wines.")).isVisible();
-        assertThat(imported().stream().map(it -> Stream.of("type", "packSize", "price", "forSale").map(field -> it.get(field).asString()).toList()))
+        assertThat(
+                        imported().stream()
+                                .map(it ->
+                                        Stream.of("type", "packSize", "price", "forSale")
+                                                .map(field -> it.get(field).asString())
+                                                .toList()))
                 .containsExactlyInAnyOrder(
                         List.of("WHITE", "6", "120000", "true"),
                         List.of("WHITE", "6", "150000", "true"));

@@ -95,12 +95,12 @@ class FirstAdministrator implements ApplicationRunner {
             var administrator =
                     registerMembers.handle(
                             new NewMember(
-                                    wanted.email(),
-                                    NAME,
-                                    hash,
-                                    Languages.DEFAULT,
-                                    Role.ADMIN,
-                                    true)
+                                            wanted.email(),
+                                            NAME,
+                                            hash,
+                                            Languages.DEFAULT,
+                                            Role.ADMIN,
+                                            true)
                                     .withLocaleAsDefault());
             log.atInfo()
                     .addKeyValue("customerId", administrator.id())

@@ -181,12 +181,12 @@ class ImportCustomersHandler {
             var name = address.substring(0, Math.min(address.length(), NAME_LENGTH_MAX));
             return registerMembers.imported(
                     new NewMember(
-                            row.email(),
-                            name,
-                            passwords.none(),
-                            options.language(),
-                            Role.CUSTOMER,
-                            false)
+                                    row.email(),
+                                    name,
+                                    passwords.none(),
+                                    options.language(),
+                                    Role.CUSTOMER,
+                                    false)
                             .withLocaleAsDefault());
         }
 

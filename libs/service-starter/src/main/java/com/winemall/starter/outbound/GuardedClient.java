@@ -38,8 +38,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.http.client.InetAddressFilter;
 
-/// Calls only public addresses, and those that the operator allows. The addresses are checked in the
-/// resolver of the connections, so the check and the connection use the same answer of DNS. The
+/// Calls only public addresses, and those that the operator allows. The addresses are checked in
+/// the resolver of the connections, so the check and the connection use the same answer of DNS. The
 /// target of a redirect is checked like the first address.
 public final class GuardedClient implements AutoCloseable {
 

@@ -42,7 +42,11 @@ public record Sale(
     List<String> answers() {
         return isRelease()
                 ? Stream.concat(
-                                Stream.of(state(), state() + "/story", "/api/closure", "/api/fulfilment"),
+                                Stream.of(
+                                        state(),
+                                        state() + "/story",
+                                        "/api/closure",
+                                        "/api/fulfilment"),
                                 wines.stream().map(it -> "/api/products/" + it))
                         .toList()
                 : List.of("/api/closure", "/api/coupons?size=100", state());
