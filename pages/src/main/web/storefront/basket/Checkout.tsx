@@ -113,7 +113,8 @@ export function Checkout({ lines, onRefused, children }: Props) {
         {children}
         {start.isLoaded ? (
           <>
-            {buyer.fields}
+            {/* Without this element, a new account would make Preact rebuild the typed address. */}
+            <div>{buyer.fields}</div>
             <div class="stack" hidden={buyer.isLoggingIn}>
               {fields}
               {box.fields}

@@ -179,13 +179,24 @@ class CheckoutPagesIT extends ShoppingTest {
         open(addWine(7));
         checkOut();
         // The shop gets the order, which spends the coupon, and its answer never reaches the page.
-        page.route("**/api/orders", ShoppingTest::forward, new Page.RouteOptions().setTimes(1));
+        List<Route> sent = new ArrayList<>();
+        page.route(
+                "**/api/orders",
+                route -> {
+                    sent.add(route);
+                    if (sent.size() == 1) {
+                        forward(route);
+                    } else {
+                        route.resume();
+                    }
+                });
         orderAndPay("200,000 won");
         page.waitForCondition(() -> ordersOf(customer).size() == 1);
 
         page.reload();
 
         assertThat(leavePayment(customer).total()).isEqualTo(200_000);
+        assertThat(sent).hasSize(2);
         assertThat(ordersOf(customer)).hasSize(1);
         assertThat(link("Basket")).isHidden();
     }
