@@ -84,9 +84,7 @@ function Column({ of: reading, ...answering }: Answering & { of: Reading }) {
     <div class="import-reading" role="group" aria-labelledby={id}>
       <div>
         <h3 id={id}>{labelOf(field)}</h3>
-        {field !== "heading" && (
-          <p class="soft">{title ? words.fromColumn({ title }) : words.fromNames}</p>
-        )}
+        {title && <p class="soft">{words.fromColumn({ title })}</p>}
         <p>{rangeOf(field, reading)}</p>
       </div>
       <div class="questions">

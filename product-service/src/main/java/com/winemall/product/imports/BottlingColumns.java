@@ -362,6 +362,10 @@ final class BottlingColumns {
                         ? row.ask(caseSize).map(Integer::valueOf)
                         : named;
         boolean isSingle = answer.equals(PricePer.BOTTLE.name());
+        if (isSingle && row.isGuided()) {
+            // A row without a pack would also match a case, and give it the price of one bottle.
+            row.put(PACK, 1);
+        }
         bottles.ifPresent(it -> {
             row.put(PACK, isSingle ? 1 : it);
             row.warnIf(!isSingle && !USUAL_PACKS.contains(it), PACK);

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,11 @@ final class Headings {
 
     /// The row is a wine that has only its name.
     private static final String WINE = "WINE";
+
+    /// A heading gives no size, so the rows below such a one would pass for ordinary bottles.
+    private static final Pattern SIZES =
+            Pattern.compile(
+                    "(?i)\\b(?:magnums?|half bottles?|halves|demi-bouteilles?|large formats?)\\b");
 
     private static final List<?> MEANINGS =
             Stream.concat(Stream.of(WineType.values()), Stream.of(PRODUCER, COUNTRY, REGION, WINE))
@@ -93,6 +99,9 @@ final class Headings {
     }
 
     private Question question(String text) {
+        if (SIZES.matcher(text).find()) {
+            return Question.aboutWord(FIELD, FIELD, text, MEANINGS, Question.SKIP);
+        }
         var presumed = TypeWords.of(text).meaning(true);
         if (presumed == null || presumed.equals(Question.NONE)) {
             if (WrittenWords.countryAmong(text).isPresent()) {

@@ -101,7 +101,8 @@ final class ImportPlan {
         Map<String, String> cells = new HashMap<>(row.cells());
         cells.values().removeIf(String::isEmpty);
         if (mode == ImportMode.GUIDED) {
-            IncompleteWine.ignoreOptionalFaults(cells, remarks);
+            boolean isNew = sibling(cells) != null || find(cells).isEmpty();
+            IncompleteWine.ignoreOptionalFaults(cells, remarks, isNew);
             if (find(cells).stream().noneMatch(wine -> hasSameNames(wine, cells))) {
                 ProducerNames.align(cells);
             }

@@ -40,15 +40,16 @@ record IncompleteWine(
             Set.of(ProductSheet.STATUS, ProductSheet.FOR_SALE, "archived");
 
     /// Removes the cells that cannot be read and that a wine can do without, and turns their faults
-    /// into warnings. If such a cell says whether the wine is shown, the wine is not published.
-    static void ignoreOptionalFaults(Map<String, String> cells, List<ImportRemark> remarks) {
+    /// into warnings. If such a cell says whether the wine is shown, a new wine is not published.
+    static void ignoreOptionalFaults(
+            Map<String, String> cells, List<ImportRemark> remarks, boolean isNew) {
         remarks.replaceAll(remark -> {
             var field = remark.field();
             if (!remark.fault() || ESSENTIAL.contains(field)) {
                 return remark;
             }
             cells.remove(field);
-            if (VISIBILITY.contains(field)) {
+            if (isNew && VISIBILITY.contains(field)) {
                 cells.put(ProductSheet.STATUS, WineStatus.DRAFT.name());
             }
             return remark.ignored();
@@ -62,7 +63,7 @@ record IncompleteWine(
     /// knows the draft by it.
     static ImportStep withoutFaultyCells(ImportStep step, List<ImportRemark> remarks) {
         Map<String, String> cells = new HashMap<>(step.cells());
-        ignoreOptionalFaults(cells, remarks);
+        ignoreOptionalFaults(cells, remarks, true);
         cells.putIfAbsent(ProductSheet.INITIAL_STOCK, "0");
         var lacking = lacking(remarks);
         cells.keySet().removeIf(it -> lacking.contains(it) && !it.equals("name"));

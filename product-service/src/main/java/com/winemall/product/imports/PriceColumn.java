@@ -30,6 +30,8 @@ final class PriceColumn {
                     "([a-z]{0,3}\\p{Sc}|[a-z]{2,3}\\.?|r)?(\\d(?:[\\d.,']{0,24}\\d)?)(?:[.,:][-–])?(만)?(\\p{Sc}|[a-zčł]{2,5}|[원円元])?\\.?");
 
     private static final Pattern NOTE = Pattern.compile("(?:\\*|ttc|each|incl?\\.?vat)$");
+    private static final Pattern GROSS = Pattern.compile("(?:ttc|incl?\\.?vat)$");
+    private static final Pattern CENTS = Pattern.compile("(?<!\\p{L})(?i:cents)|Cents");
     private static final Pattern SIGN_IN_TITLE = Pattern.compile("\\p{Sc}|\\p{L}{3,}|(?<=\\()원");
     private static final Pattern WHOLE = Pattern.compile("\\d+");
     private static final Map<String, List<String>> SIGNS = WordLists.read("currencies");
@@ -77,9 +79,9 @@ final class PriceColumn {
         // The shop's own file counts minor units, and so do programs, which use its titles.
         this.isOwnFormat = isOwnFile(file) || (title.equals(FIELD) && isProgram && areWhole);
         this.hasForeignTitle =
-                SIGN_IN_TITLE
-                        .matcher(title.toLowerCase(Locale.ROOT))
-                        .results()
+                WineList.priceFields(file).stream()
+                        .map(field -> file.title(field).toLowerCase(Locale.ROOT))
+                        .flatMap(it -> SIGN_IN_TITLE.matcher(it).results())
                         .map(MatchResult::group)
                         .anyMatch(it -> isCurrency(it) && !isOurs(it));
         this.numbers =
@@ -146,12 +148,13 @@ final class PriceColumn {
                 Question.Kind.UNIT,
                 title,
                 choices,
-                title.toLowerCase(Locale.ROOT).contains("cents") ? Unit.MINOR : byValues);
+                CENTS.matcher(title).find() ? Unit.MINOR : byValues);
     }
 
     void read(WrittenRow row) {
+        var text = row.text(FIELD);
         var tax =
-                vat == null || row.text(FIELD).isEmpty()
+                vat == null || text.isEmpty() || GROSS.matcher(WrittenNumbers.plain(text)).find()
                         ? Optional.of(Vat.INCLUDED)
                         : row.ask(vat).map(Vat::valueOf);
         var number = numbers.read(row).orElse(null);

@@ -109,7 +109,7 @@ final class WineList {
                 .toList();
     }
 
-    private static List<String> priceFields(MappedFile file) {
+    static List<String> priceFields(MappedFile file) {
         return Stream.concat(Stream.of(PRICE), PRICES_BY_SIZE.stream()).filter(file::has).toList();
     }
 

@@ -10,12 +10,17 @@ import com.winemall.starter.web.ProblemException;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
 /// Reads the files that staff upload as lists of wines.
 @Component
 class WineLists {
+
+    private static final Pattern OTHER_PRICE =
+            Pattern.compile(
+                    "(?iuU)\\b(?:cost|purchase|achat|einkauf|ek|매입|원가|old|was|previous|former|compare|ancien|discount|deposit|litre|liter|glass|verre)\\b");
 
     private final RememberedAnswers remembered;
     private final ColumnChoices choices;
@@ -46,12 +51,22 @@ class WineLists {
             boolean isGuided) {
         var sheet = sheet(file);
         var mapped = choices.read(WineListLayout.LAYOUT, sheet, choice);
+        if (!isGuided && choice.columns() == null && hasDoubtfulPrice(mapped)) {
+            throw ProblemException.invalid("columns", "must name the column of the selling price");
+        }
         var readings =
                 new Readings(
                         Readings.parse(answers),
                         mapped.fingerprint().map(remembered::of).orElse(Map.of()));
         var mode = isGuided ? ImportMode.GUIDED : ImportMode.ROW_BY_ROW;
         return list(sheet, mapped, options, mode, readings);
+    }
+
+    /// Whether the proposed prices may be something else, such as a cost or the stock of magnums.
+    /// Only a merchant who confirms the columns would notice that.
+    private static boolean hasDoubtfulPrice(MappedFile file) {
+        return WineList.priceFields(file).stream()
+                .anyMatch(it -> !it.equals("price") || OTHER_PRICE.matcher(file.title(it)).find());
     }
 
     /// Keeps the choice of columns and the answers of a list that has been planned.

@@ -46,6 +46,50 @@ class GuidedListsTest {
     }
 
     @Test
+    void a_price_that_says_it_includes_vat_gets_none_added() {
+        var file = TITLES + "Price\nAmsel;Vogel;Red;Germany;24 TTC\nFink;Vogel;Red;Germany;10";
+
+        assertThat(rows(plan(file, null, "VAT", "EXCLUDED"), "price"))
+                .containsExactly("2400", "1200");
+    }
+
+    @Test
+    void another_currency_is_noticed_in_the_title_of_a_size() {
+        var file = TITLES + "Magnum (USD)\nAmsel;Vogel;Red;Germany;40";
+
+        assertThat(rows(plan(file, null), "price")).singleElement().asString().contains("CURRENCY");
+    }
+
+    @Test
+    void the_price_of_a_bottle_is_not_given_to_the_case_with_its_sku() {
+        var wine = TITLES + "SKU;Price\nAmsel;Vogel;Red;Germany;A-1;";
+        shop.store(plan(wine + "132", null, "PRICE_PER", "ALWAYS_CASE", "CASE_SIZE", "6"));
+
+        var row = plan(wine + "22", null, "PRICE_PER", "BOTTLE").getFirst();
+
+        assertThat(row.outcome()).isEqualTo(PlannedRow.Outcome.CREATED);
+        assertThat(PlannedLists.cells(row, "packSize price")).isEqualTo("1|2200");
+    }
+
+    @Test
+    void an_unknown_status_leaves_a_known_wine_on_the_shelf() {
+        var wine = TITLES + "SKU;Price;Status\nAmsel;Vogel;Red;Germany;A-1;12;";
+        shop.store(plan(wine, null));
+
+        assertThat(plan(wine + "soon", null).getFirst().outcome())
+                .isEqualTo(PlannedRow.Outcome.UNCHANGED);
+    }
+
+    @Test
+    void the_rows_below_a_heading_of_magnums_do_not_become_ordinary_bottles() {
+        var file = TITLES + "Price\nAmsel;Vogel;Red;Germany;12\nMAGNUMS\nFink;Vogel;Red;Germany;30";
+
+        var rows = plan(file, null, "HEADINGS", "PRODUCER");
+
+        assertThat(PlannedLists.verdict(rows.getLast())).startsWith("LEFT_OUT").contains("SKIPPED");
+    }
+
+    @Test
     void a_price_for_a_case_needs_the_number_of_its_bottles() {
         var file = TITLES + "Price\nAmsel;Vogel;Red;Germany;90\nFink 12x75cl;Vogel;Red;Germany;150";
 
