@@ -42,7 +42,7 @@ export function Checkout({ lines, onRefused, children }: Props) {
   const bottles = bottlesOf({ lines: lines.map(({ wine, quantity }) => ({ ...wine, quantity })) });
   const { isBusy, problem, run } = useAction();
   const [refused, setRefused] = useState<Order>();
-  const [interrupted] = useState(interruptedPurchase);
+  const [interrupted] = useState(() => interruptedPurchase(lines));
   const start = useCheckoutStart();
   const known = member.use();
 
@@ -109,7 +109,8 @@ export function Checkout({ lines, onRefused, children }: Props) {
   const isOffline = !!method.chosen && method.chosen !== "PROVIDER";
   return (
     <>
-      <div class="stack wider">
+      {/* The order is fixed at the click, so nothing may change its total until it is answered. */}
+      <div class="stack wider" inert={isBusy}>
         {children}
         {start.isLoaded ? (
           <>
@@ -130,8 +131,10 @@ export function Checkout({ lines, onRefused, children }: Props) {
       </div>
       {start.isLoaded && (
         <section class="stack summary" aria-label={orderTexts.basket.order}>
-          {coupons.field}
-          {known ? <CouponCode {...coupons} /> : <p class="soft">{text.couponNeedsLogin}</p>}
+          <div class="stack" inert={isBusy}>
+            {coupons.field}
+            {known ? <CouponCode {...coupons} /> : <p class="soft">{text.couponNeedsLogin}</p>}
+          </div>
           <Sum subtotal={subtotal} discount={discount} deliveryCost={deliveryCost} total={total} />
           <div class="stack" hidden={buyer.isLoggingIn}>
             {start.unpaid && !isBusy && (

@@ -5,7 +5,7 @@ import { go } from "../../common/router";
 import { isRefusal } from "../../common/session";
 import { keepPaymentPlan, type PaymentPlan } from "../order/paymentPlan";
 import { placeOrder } from "../order/placeOrder";
-import { emptyBasket } from "./basket";
+import { emptyBasket, type BasketLine } from "./basket";
 
 /** Everything that the button of the checkout stands for. */
 export type Purchase = { order: NewOrder; plan: PaymentPlan };
@@ -49,13 +49,20 @@ export async function buy(purchase: Purchase): Promise<Order | undefined> {
 
 /**
  * Returns the purchase that a reload or the age check has interrupted, and whether it goes on
- * without another click. It has the same idempotency key as before, so it is placed only once.
+ * without another click, which it does only while the basket is unchanged. It has the same
+ * idempotency key as before, so it is placed only once.
  */
-export function interruptedPurchase() {
+export function interruptedPurchase(lines: BasketLine[]) {
   const kept: { purchase: Purchase; until: number } | null = JSON.parse(
     sessionStorage.getItem(storageKey()) ?? "null",
   );
   if (!kept) return undefined;
   const isVerified = location.pathname + location.search === AFTER_AGE_CHECK;
-  return { purchase: kept.purchase, goesOn: isVerified || Date.now() < kept.until };
+  const { purchase, until } = kept;
+  const isUnchanged =
+    purchase.order.lines.length === lines.length &&
+    purchase.order.lines.every(({ productId, quantity }) =>
+      lines.some((line) => line.wine.id === productId && line.quantity === quantity),
+    );
+  return { purchase, goesOn: isUnchanged && (isVerified || Date.now() < until) };
 }

@@ -153,6 +153,26 @@ class CheckoutPagesIT extends ShoppingTest {
     }
 
     @Test
+    void a_basket_that_changed_during_the_age_check_is_not_ordered_without_a_click() {
+        merchant.changeAccess("age", age -> age.put("adultCheck", "ORDER"));
+        open(addWine(7));
+        checkOut();
+        fillInAccount(email);
+        button("Order and pay 250,000 won").click();
+        assertThat(heading("Verify your age")).isVisible();
+
+        page.goBack();
+        button("One more").click();
+        page.goForward();
+        assertThat(heading("Verify your age")).isVisible();
+        page.locator("main button").click();
+
+        button("Order and pay 500,000 won").click();
+        assertThat(heading("Test payment")).isVisible();
+        assertThat(ordersOf(shop.shopper(email, PASSWORD))).hasSize(1);
+    }
+
+    @Test
     void the_countdown_appears_after_the_back_button_and_after_a_declined_card() {
         var customer = logInAndCheckOut();
         orderAndPay("250,000 won");
