@@ -16,6 +16,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -38,6 +39,10 @@ class LoadShedding implements RequestFilter {
     private static final String BACKGROUND = "u=7";
 
     private static final String VISITORS_CONNECTION = "/api/live";
+
+    /// These calls are public like the catalogue, but a customer cannot order without them.
+    private static final Set<String> CHECKOUT_CALLS =
+            Set.of("/api/checkout", "/api/addresses/rules");
 
     /// The busy page reloads itself after a delay that varies, so that the browsers do not all come
     /// back at once.
@@ -98,6 +103,9 @@ class LoadShedding implements RequestFilter {
         }
         // Customers pay on these pages, and return to them from the payment provider.
         if (path.startsWith("/orders/") || path.startsWith("/pay/")) {
+            return Priority.BUYING;
+        }
+        if (CHECKOUT_CALLS.contains(path)) {
             return Priority.BUYING;
         }
         return isUpgrade(headers) || isForDocument(headers) || callsTheCatalogue(exchange)
