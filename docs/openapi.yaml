@@ -87,7 +87,9 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      security: []
+      security:
+      - {}
+      - token: []
       summary: Get the cost of delivery to a place
       tags:
       - Address
@@ -112,7 +114,9 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      security: []
+      security:
+      - {}
+      - token: []
       summary: Get the countries that the shop sends to
       tags:
       - Address
@@ -1341,7 +1345,9 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      security: []
+      security:
+      - {}
+      - token: []
       summary: Get the stores and the payment methods for a new order
       tags:
       - OrderWays
@@ -8325,7 +8331,9 @@ paths:
           description: The answer is a file instead if `Accept` is text/csv.
         default:
           $ref: "#/components/responses/Problem"
-      security: []
+      security:
+      - {}
+      - token: []
       summary: Search the wines
       tags:
       - Product
@@ -8643,7 +8651,9 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      security: []
+      security:
+      - {}
+      - token: []
       summary: "List the choices of a filter, with the numbers of their wines"
       tags:
       - Term
@@ -9926,7 +9936,9 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      security: []
+      security:
+      - {}
+      - token: []
       summary: Get a wine
       tags:
       - Product

@@ -194,7 +194,8 @@ final class BreakingChanges {
     }
 
     private static boolean needsToken(JsonNode operation, JsonNode document) {
-        return !(operation.has("security") ? operation : document).path("security").isEmpty();
+        var choices = (operation.has("security") ? operation : document).path("security");
+        return !choices.isEmpty() && choices.valueStream().noneMatch(JsonNode::isEmpty);
     }
 
     private static JsonNode resolve(JsonNode node, JsonNode document) {

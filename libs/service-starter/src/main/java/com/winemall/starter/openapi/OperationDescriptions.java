@@ -6,10 +6,12 @@ import static java.util.stream.Collectors.mapping;
 import static org.springframework.http.MediaType.APPLICATION_JSON_VALUE;
 
 import com.winemall.starter.security.AccessRules;
+import com.winemall.starter.web.Caller;
 import com.winemall.tokens.Role;
 import io.swagger.v3.core.util.Json31;
 import io.swagger.v3.oas.models.OpenAPI;
 import io.swagger.v3.oas.models.Operation;
+import io.swagger.v3.oas.models.security.SecurityRequirement;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -22,6 +24,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.springdoc.core.customizers.OpenApiCustomizer;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.web.bind.annotation.RequestMethod;
@@ -76,7 +79,7 @@ final class OperationDescriptions implements OpenApiCustomizer {
         var text = Objects.requireNonNullElse(operation.getDescription(), "");
         paragraphs.add(WRAPPED_LINE.matcher(text.strip()).replaceAll(" "));
         if (declared.contains(AccessRules.ANYONE)) {
-            operation.setSecurity(List.of());
+            operation.setSecurity(securityOfPublic(methods));
             paragraphs.add("**Roles:** none; the call needs no token.");
         } else {
             var roles = admitted(declared);
@@ -89,6 +92,18 @@ final class OperationDescriptions implements OpenApiCustomizer {
         }
         operation.setDescription(String.join("\n\n", paragraphs));
         addExamples(operation, methods.getFirst().getBeanType().getClassLoader());
+    }
+
+    /// A generated client sends its token only to an operation that names the scheme. The empty
+    /// requirement is OpenAPI's way to make that token optional.
+    private static List<SecurityRequirement> securityOfPublic(List<HandlerMethod> methods) {
+        boolean readsCaller =
+                methods.stream()
+                        .flatMap(it -> Stream.of(it.getMethodParameters()))
+                        .anyMatch(it -> it.getParameterType().equals(Caller.class));
+        return readsCaller
+                ? List.of(new SecurityRequirement(), new SecurityRequirement().addList("token"))
+                : List.of();
     }
 
     /// Returns the roles of which a token needs one. `ADMIN` includes all other roles of staff.
