@@ -179,7 +179,7 @@ class AllocationPagesIT extends ShoppingTest {
                                                         ((ObjectNode) row).remove("fault"))));
         openAsAdministrator(console);
         button("Change the list").click();
-        page.locator("[type=file]")
+        page.getByLabel("Or upload a file")
                 .setInputFiles(new FilePayload("list.csv", "text/csv", list.getBytes(UTF_8)));
         button("Use this list").click();
         assertThat(page.getByText("5,000 customers")).isVisible();

@@ -87,7 +87,7 @@ class LanguagePagesIT extends ShoppingTest {
         page.locator("form:has([name=main]) button").click();
 
         assertThat(page.locator("[name^='intro.']")).hasCount(1);
-        assertThat(page.getByLabel("Welcome on the first page (French)")).isVisible();
+        assertThat(page.getByLabel("Message de la page d’accueil (français)")).isVisible();
         assertThat(merchant.read("/api/settings").at("/settings/languages").toString())
                 .isEqualTo("{\"offered\":[\"fr\"]}");
     }

@@ -66,7 +66,7 @@ class PriceChangePagesIT extends ConsoleTest {
     }
 
     private void openTheForm() {
-        open("/console/stock?producer=" + producer);
+        openAsAdministrator("/console/stock?producer=" + producer);
         button("Select all on this page").click();
         button("Change prices").click();
     }

@@ -270,7 +270,7 @@ class WineImportPagesIT extends ConsoleTest {
         assertThat(imported()).isEmpty();
 
         page.getByLabel("Search the drafts").fill(producer);
-        button("Select all 2").click();
+        button("Select all (2)").click();
         button("Complete 2 drafts").click();
         dialog().getByLabel("Type").selectOption("White");
         dialog().getByLabel("Country").fill("France");
