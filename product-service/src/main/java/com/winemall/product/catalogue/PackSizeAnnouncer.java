@@ -34,8 +34,8 @@ class PackSizeAnnouncer implements PollingJob {
                                 """
                                 update product
                                 set announced_pack_size = pack_size, pack_size_version = pack_size_version + 1
-                                where id in (select id from product where pack_size <> announced_pack_size
-                                             limit :max for no key update skip locked)
+                                where id = any(array(select id from product where pack_size <> announced_pack_size
+                                                     limit :max for no key update skip locked))
                                 returning id, pack_size_version, pack_size
                                 """)
                         .param("max", max)

@@ -85,12 +85,12 @@ class Replenishments {
                         """
                         update replenishment
                         set next_attempt_at = :until
-                        where id in (select id
-                                     from replenishment
-                                     where status = 'OPEN' and next_attempt_at <= :now
-                                     order by next_attempt_at
-                                     limit :max
-                                     for update skip locked)
+                        where id = any(array(select id
+                                             from replenishment
+                                             where status = 'OPEN' and next_attempt_at <= :now
+                                             order by next_attempt_at
+                                             limit :max
+                                             for update skip locked))
                         returning %s
                         """
                                 .formatted(COLUMNS))

@@ -51,10 +51,11 @@ class UnlinkJob extends LeasedJob<UnlinkJob.Unlink> {
     protected List<Unlink> lease(Instant now, Instant until, int max) {
         return jdbc.sql(
                         """
-                        update provider_unlink set due_at = :until
-                        where (issuer, subject) in (
+                        with due as materialized (
                             select issuer, subject from provider_unlink where due_at <= :now
                             order by due_at limit :max for update skip locked)
+                        update provider_unlink set due_at = :until
+                        where (issuer, subject) in (select issuer, subject from due)
                         returning issuer, subject, provider, sealed_token, requested_at
                         """)
                 .param("now", utc(now))

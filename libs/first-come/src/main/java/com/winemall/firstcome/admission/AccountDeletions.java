@@ -58,12 +58,12 @@ public class AccountDeletions extends LeasedJob<UUID> {
                         """
                         update departure
                         set due_at = :until
-                        where person in (select person
-                                         from departure
-                                         where due_at <= :now
-                                         order by due_at
-                                         limit :max
-                                         for update skip locked)
+                        where person = any(array(select person
+                                                 from departure
+                                                 where due_at <= :now
+                                                 order by due_at
+                                                 limit :max
+                                                 for update skip locked))
                         returning person
                         """)
                 .param("now", utc(now))

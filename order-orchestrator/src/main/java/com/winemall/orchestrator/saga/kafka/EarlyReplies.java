@@ -106,14 +106,15 @@ public class EarlyReplies implements PollingJob {
     public List<ProducerRecord<String, byte[]>> takeOut(Instant sentBefore, int max) {
         return jdbc.sql(
                         """
-                        delete from early_reply
-                        where (order_id, message_id) in (
+                        with taken as materialized (
                             select early.order_id, early.message_id
                             from early_reply early
                             where early.sent_at < :sentBefore
                                or exists (select from saga where saga.order_id = early.order_id)
                             limit :max
                             for update skip locked)
+                        delete from early_reply
+                        where (order_id, message_id) in (select order_id, message_id from taken)
                         returning order_id, message_id, sent_at, traceparent, type, reply
                         """)
                 .param("sentBefore", utc(sentBefore))

@@ -56,14 +56,13 @@ where order_id = :order and attempt = :attempt and status = 'AUTHORIZING'
                         """
                         update payment
                         set due_at = :until
-                        from (
-                            select order_id as id
+                        where order_id = any(array(
+                            select order_id
                             from payment
                             where due_at <= :now
                             order by due_at
                             limit :max
-                            for update skip locked) as due
-                        where payment.order_id = due.id
+                            for update skip locked))
                         returning %s
                         """
                                 .formatted(COLUMNS))

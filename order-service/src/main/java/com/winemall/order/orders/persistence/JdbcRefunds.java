@@ -116,14 +116,13 @@ where order_id = :order and state in ('ACCEPTED', 'HELD', 'FAILED', 'REFUNDED')
 """
 update refund
 set due_at = :until
-from (
-    select id as due_id
+where id = any(array(
+    select id
     from refund
     where due_at <= :now
     order by due_at
     limit :max
-    for update skip locked) as due
-where id = due_id
+    for update skip locked))
 returning %s
 """
                                 .formatted(COLUMNS))

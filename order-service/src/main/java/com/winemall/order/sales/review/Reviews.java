@@ -154,12 +154,12 @@ class Reviews implements OrderBatchListener, PayerListener, RetentionPolicyProvi
                         """
                         update order_review
                         set due_at = :until
-                        where order_id in (select order_id
-                                           from order_review
-                                           where due_at <= :now
-                                           order by due_at
-                                           limit :max
-                                           for update skip locked)
+                        where order_id = any(array(select order_id
+                                                   from order_review
+                                                   where due_at <= :now
+                                                   order by due_at
+                                                   limit :max
+                                                   for update skip locked))
                         returning order_id, card_is_known, revision
                         """)
                 .param("now", utc(now))

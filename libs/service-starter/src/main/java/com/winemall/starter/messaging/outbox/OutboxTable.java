@@ -104,13 +104,13 @@ final class OutboxTable {
                         update outbox
                         set leased_until = clock_timestamp() + :lease * interval '1 millisecond',
                             attempts = attempts + 1
-                        where id in (select id
-                                     from outbox
-                                     where leased_until <= now()
-                                       and attempts < :attemptsMax
-                                     order by id
-                                     limit :rowsMax
-                                     for update skip locked)
+                        where id = any(array(select id
+                                             from outbox
+                                             where leased_until <= now()
+                                               and attempts < :attemptsMax
+                                             order by id
+                                             limit :rowsMax
+                                             for update skip locked))
                         returning id, message_id, topic, message_key, type, traceparent, payload,
                                   created_at
                         """)

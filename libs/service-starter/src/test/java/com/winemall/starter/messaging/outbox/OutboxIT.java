@@ -175,9 +175,14 @@ class OutboxIT {
                 Stream.generate(() -> "swept-" + UUID.randomUUID())
                         .limit(rows)
                         .collect(Collectors.toSet());
+        // The statistics of an outbox usually say that it is empty, which invites a nested loop.
+        insert("deleted", aMessage(), Duration.ofMinutes(1));
+        jdbc.sql("delete from outbox where message_id = 'deleted'").update();
+        jdbc.sql("analyze outbox").update();
         transaction.executeWithoutResult(
                 _ -> ids.forEach(id -> insert(id, aMessage(), Duration.ofSeconds(-1))));
 
+        assertThat(sender.sweep()).as("one batch").isLessThan(rows);
         atOnce(4, this::sweepAll);
 
         await().atMost(TIMEOUT)
