@@ -180,7 +180,8 @@ class SalePagesIT extends ConsoleTest {
 
     private Locator partOf(Sale sale) {
         return page.locator(
-                ":is(.release-banner, main li:not(.product-card)):has(a[href$='/events/%s'])".formatted(sale.id()));
+                ":is(.release-banner, main li:not(.product-card)):has(a[href$='/events/%s'])"
+                        .formatted(sale.id()));
     }
 
     private static String written(Instant time) {
