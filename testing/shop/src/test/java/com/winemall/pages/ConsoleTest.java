@@ -111,9 +111,7 @@ abstract class ConsoleTest extends BrowserTest {
 
     /// Returns a new customer who gets mails in English.
     Shopper newCustomer(String name) {
-        var customer = shop.newShopper();
-        customer.login().patch("/api/users/me", Map.of("name", name, "locale", "en")).expect(200);
-        return customer;
+        return shop.newShopper(name, "en");
     }
 
     /// Takes the shop back to before its opening until the test ends.

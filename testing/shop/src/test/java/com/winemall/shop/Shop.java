@@ -82,11 +82,21 @@ public final class Shop implements AutoCloseable {
         return newShoppers(1).getFirst();
     }
 
+    /// Returns a customer who has had this name and language from the start. A later change would
+    /// reach notification-service by itself, and could be overtaken by the customer's first mail.
+    public Shopper newShopper(String name, String language) {
+        return newShoppers(Map.of("count", 1, "name", name, "locale", language)).getFirst();
+    }
+
+    public List<Shopper> newShoppers(int count) {
+        return newShoppers(Map.of("count", count));
+    }
+
     /// Creates customers through the call that the local mall has for load tests, because each
     /// sign-up would hash a password.
-    public List<Shopper> newShoppers(int count) {
+    private List<Shopper> newShoppers(Map<String, ?> wanted) {
         return new MallClient(programs.address("user-service"))
-                        .post("/local/members", merchant.login().token(), Map.of("count", count))
+                        .post("/local/members", merchant.login().token(), wanted)
                         .expect(201)
                         .list()
                         .stream()

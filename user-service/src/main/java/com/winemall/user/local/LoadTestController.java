@@ -1,6 +1,7 @@
 package com.winemall.user.local;
 
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.Language;
 import com.winemall.settings.Languages;
 import com.winemall.settings.LocalMall;
 import com.winemall.starter.secret.Secret;
@@ -9,6 +10,7 @@ import com.winemall.user.member.EmailAddress;
 import com.winemall.user.member.Member;
 import com.winemall.user.member.NewMember;
 import com.winemall.user.member.RegisterMembersHandler;
+import com.winemall.user.member.ShopLanguage;
 import com.winemall.user.password.Passwords;
 import com.winemall.user.secret.RandomToken;
 import com.winemall.user.session.Sessions;
@@ -73,7 +75,7 @@ class LoadTestController {
         var passwordHash = passwords.hash(password);
         var members =
                 IntStream.rangeClosed(1, wanted.count())
-                        .mapToObj(number -> member(number, suffix, passwordHash))
+                        .mapToObj(number -> member(wanted, number, suffix, passwordHash))
                         .gather(Gatherers.windowFixed(MEMBERS_PER_TRANSACTION))
                         .flatMap(some -> registerMembers.handle(some).stream())
                         .toList();
@@ -97,12 +99,13 @@ class LoadTestController {
                                         it -> sessions.open(it.id(), null).refreshToken())));
     }
 
-    private static NewMember member(int number, String suffix, String passwordHash) {
+    private static NewMember member(Wanted wanted, int number, String suffix, String passwordHash) {
         return new NewMember(
                 new EmailAddress("customer-%d-%s@example.test".formatted(number, suffix)),
-                "Customer " + number,
+                Objects.requireNonNullElse(wanted.name(), "Customer " + number),
                 passwordHash,
-                Languages.all().get(number % Languages.all().size()),
+                Objects.requireNonNullElse(
+                        wanted.locale(), Languages.all().get(number % Languages.all().size())),
                 Role.CUSTOMER,
                 true);
     }
@@ -118,7 +121,13 @@ class LoadTestController {
     }
 
     /// @param logins how many of them, from the first, also get a refresh token
-    record Wanted(@NotNull @Min(1) @Max(10_000) Integer count, @Nullable @Min(0) Integer logins) {}
+    /// @param name of each of them; without it they are numbered
+    /// @param locale of each of them; without it they take the shop's languages in turn
+    record Wanted(
+            @NotNull @Min(1) @Max(10_000) Integer count,
+            @Nullable @Min(0) Integer logins,
+            @Nullable String name,
+            @Nullable @ShopLanguage Language locale) {}
 
     record Customer(
             CustomerId id,
