@@ -101,6 +101,28 @@ class ImportJobsIT {
     }
 
     @Test
+    void a_doubtful_column_of_prices_is_refused_unless_the_call_names_or_confirms_it() {
+        var file =
+                "Name,Producer,Type,Country,Price (shipping),%s\nMerle,%s,Red,France,9000"
+                        .formatted(UUID.randomUUID(), producer)
+                        .getBytes(UTF_8);
+
+        imports.post("/jobs", file)
+                .expectStatus()
+                .isBadRequest()
+                .expectBody(String.class)
+                .value(it -> assertThat(it).contains("must name the column of the selling price"));
+
+        assertThat(stocks()).isEmpty();
+        imports.post("/preview?guided=true", file).expectStatus().isOk();
+        assertThat(
+                        imports.answer("/preview?columns=name:1,type:3,country:4,price:5", file)
+                                .at("/examples/0/wine/price")
+                                .asString())
+                .isEqualTo("9000");
+    }
+
+    @Test
     void an_open_question_stores_nothing_and_its_answer_is_remembered() {
         var list =
                 "Name,Producer,Type,Country,Price,Stock,%s\nMerle 2019,%s,Clairet,France,9000,6"

@@ -10,7 +10,6 @@ import com.winemall.starter.web.ProblemException;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
@@ -18,9 +17,7 @@ import org.springframework.stereotype.Component;
 @Component
 class WineLists {
 
-    private static final Pattern OTHER_PRICE =
-            Pattern.compile(
-                    "(?iuU)\\b(?:cost|purchase|achat|einkauf|ek|매입|원가|old|was|previous|former|compare|ancien|discount|deposit|litre|liter|glass|verre)\\b");
+    private static final Phrases OTHER_PRICES = new Phrases(WordLists.read("other-prices"));
 
     private final RememberedAnswers remembered;
     private final ColumnChoices choices;
@@ -64,9 +61,10 @@ class WineLists {
 
     /// Whether the proposed prices may be something else, such as a cost or the stock of magnums.
     /// Only a merchant who confirms the columns would notice that.
-    private static boolean hasDoubtfulPrice(MappedFile file) {
+    static boolean hasDoubtfulPrice(MappedFile file) {
         return WineList.priceFields(file).stream()
-                .anyMatch(it -> !it.equals("price") || OTHER_PRICE.matcher(file.title(it)).find());
+                .anyMatch(it ->
+                        !it.equals("price") || OTHER_PRICES.in(file.title(it)).contains("OTHER"));
     }
 
     /// Keeps the choice of columns and the answers of a list that has been planned.

@@ -1,9 +1,14 @@
 package com.winemall.product.imports;
 
 import static com.winemall.product.imports.PlannedLists.rows;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.winemall.spreadsheets.ColumnChoice;
+import com.winemall.spreadsheets.ColumnMapping;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Lists that give their wines without any choice by hand. The wines are invented.
 class GuessedColumnsTest {
@@ -27,6 +32,25 @@ class GuessedColumnsTest {
                         "Les Cailles|france|3|5800|PUBLISHED",
                         "LEFT_OUT bottleMl:OPEN_QUESTION",
                         "Les Perdrix|france||2000|ARCHIVED");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Price, false",
+        "Price (EUR), false",
+        "Prix (TTC), false",
+        "Price (shipping), true",
+        "Price (per oz), true",
+        "Prix (coût), true",
+        "단가(매입), true",
+        "Magnum, true"
+    })
+    void a_title_can_make_the_proposed_prices_doubtful(String title, boolean isDoubtful) {
+        var sheet = WineLists.sheet("Name;Type;%s\nAmsel;Red;12".formatted(title).getBytes(UTF_8));
+        var file = ColumnMapping.read(WineListLayout.LAYOUT, sheet, ColumnChoice.NONE);
+
+        assertThat(WineList.priceFields(file)).hasSize(1);
+        assertThat(WineLists.hasDoubtfulPrice(file)).isEqualTo(isDoubtful);
     }
 
     @Test
