@@ -357,21 +357,23 @@ final class BottlingColumns {
             }
         }
         var answer = per.orElse(PricePer.CASE.name());
+        if (answer.equals(PricePer.BOTTLE.name())) {
+            // A row without a pack would also match a case, and give it the price of one bottle.
+            if (named.isPresent() || row.isGuided()) {
+                row.put(PACK, 1);
+            }
+            if (named.orElse(1) > 1 && stated.isSoldAsCase) {
+                row.warnOfContradiction(PACK);
+            }
+            return;
+        }
         var bottles =
                 answer.equals(ALWAYS_CASE) && named.isEmpty() && !row.hasFault(PACK)
                         ? row.ask(caseSize).map(Integer::valueOf)
                         : named;
-        boolean isSingle = answer.equals(PricePer.BOTTLE.name());
-        if (isSingle && row.isGuided()) {
-            // A row without a pack would also match a case, and give it the price of one bottle.
-            row.put(PACK, 1);
-        }
         bottles.ifPresent(it -> {
-            row.put(PACK, isSingle ? 1 : it);
-            row.warnIf(!isSingle && !USUAL_PACKS.contains(it), PACK);
-            if (isSingle && it > 1 && stated.isSoldAsCase) {
-                row.warnOfContradiction(PACK);
-            }
+            row.put(PACK, it);
+            row.warnIf(!USUAL_PACKS.contains(it), PACK);
         });
     }
 

@@ -29,8 +29,8 @@ final class PriceColumn {
             Pattern.compile(
                     "([a-z]{0,3}\\p{Sc}|[a-z]{2,3}\\.?|r)?(\\d(?:[\\d.,']{0,24}\\d)?)(?:[.,:][-–])?(만)?(\\p{Sc}|[a-zčł]{2,5}|[원円元])?\\.?");
 
-    private static final Pattern NOTE = Pattern.compile("(?:\\*|ttc|each|incl?\\.?vat)$");
     private static final Pattern GROSS = Pattern.compile("(?:ttc|incl?\\.?vat)$");
+    private static final Pattern NOTE = Pattern.compile("(?:\\*|each)$|" + GROSS.pattern());
     private static final Pattern CENTS = Pattern.compile("(?<!\\p{L})(?i:cents)|Cents");
     private static final Pattern SIGN_IN_TITLE = Pattern.compile("\\p{Sc}|\\p{L}{3,}|(?<=\\()원");
     private static final Pattern WHOLE = Pattern.compile("\\d+");
