@@ -2,6 +2,7 @@ package com.winemall.product.imports;
 
 import com.winemall.contracts.ProductId;
 import com.winemall.product.catalogue.Translations;
+import com.winemall.product.catalogue.WineStatus;
 import com.winemall.product.imports.ImportRemark.Code;
 import com.winemall.product.imports.ImportResult.ChangedCell;
 import com.winemall.product.imports.PlannedRow.Outcome;
@@ -100,21 +101,24 @@ final class ImportPlan {
         // merchant knows.
         Map<String, String> cells = new HashMap<>(row.cells());
         cells.values().removeIf(String::isEmpty);
-        if (mode == ImportMode.GUIDED) {
-            boolean isNew = sibling(cells) != null || find(cells).isEmpty();
-            IncompleteWine.ignoreOptionalFaults(cells, remarks, isNew);
-            if (find(cells).stream().noneMatch(wine -> hasSameNames(wine, cells))) {
-                ProducerNames.align(cells);
-            }
+        boolean isGuided = mode == ImportMode.GUIDED;
+        boolean mayBeHidden = isGuided && IncompleteWine.ignoreOptionalFaults(cells, remarks);
+        // Without its size, a Jeroboam would pass for the bottle of the same wine.
+        boolean isUnclear = isGuided && IncompleteWine.lacksIdentity(remarks);
+        var found = isUnclear ? known.withSku(KnownWines.sku(cells)) : find(cells);
+        if (isGuided
+                && found.stream().noneMatch(wine -> hasSameNames(wine, cells))
+                && ProducerNames.align(cells)
+                && !isUnclear) {
+            found = find(cells);
         }
         var sibling = mode != ImportMode.ALL_OR_NOTHING ? sibling(cells) : null;
-        if (sibling != null) {
-            return otherBottling(row, cells, sibling, remarks);
+        if (mayBeHidden && (sibling != null || found.isEmpty())) {
+            cells.put(ProductSheet.STATUS, WineStatus.DRAFT.name());
         }
-        // Without its size, a Jeroboam would pass for the bottle of the same wine.
-        boolean isUnclear = mode == ImportMode.GUIDED && IncompleteWine.lacksIdentity(remarks);
-        var found = isUnclear ? known.withSku(KnownWines.sku(cells)) : find(cells);
-        return addOrChange(row, cells, found, remarks);
+        return sibling != null
+                ? otherBottling(row, cells, sibling, remarks)
+                : addOrChange(row, cells, found, remarks);
     }
 
     private static boolean hasSameNames(Map<String, String> wine, Map<String, String> cells) {

@@ -40,30 +40,32 @@ record IncompleteWine(
             Set.of(ProductSheet.STATUS, ProductSheet.FOR_SALE, "archived");
 
     /// Removes the cells that cannot be read and that a wine can do without, and turns their faults
-    /// into warnings. If such a cell says whether the wine is shown, a new wine is not published.
-    static void ignoreOptionalFaults(
-            Map<String, String> cells, List<ImportRemark> remarks, boolean isNew) {
+    /// into warnings.
+    ///
+    /// @return whether such a cell may hide the wine, so that a new one must not be published
+    static boolean ignoreOptionalFaults(Map<String, String> cells, List<ImportRemark> remarks) {
+        boolean mayBeHidden = !Collections.disjoint(lacking(remarks), VISIBILITY);
         remarks.replaceAll(remark -> {
             var field = remark.field();
             if (!remark.fault() || ESSENTIAL.contains(field)) {
                 return remark;
             }
             cells.remove(field);
-            if (isNew && VISIBILITY.contains(field)) {
-                cells.put(ProductSheet.STATUS, WineStatus.DRAFT.name());
-            }
             return remark.ignored();
         });
         cells.entrySet()
                 .removeIf(
                         it -> !ESSENTIAL.contains(it.getKey()) && it.getValue().contains("\uFFFD"));
+        return mayBeHidden;
     }
 
     /// Returns the step without the cells that have faults. The name stays, because the merchant
     /// knows the draft by it.
     static ImportStep withoutFaultyCells(ImportStep step, List<ImportRemark> remarks) {
         Map<String, String> cells = new HashMap<>(step.cells());
-        ignoreOptionalFaults(cells, remarks, true);
+        if (ignoreOptionalFaults(cells, remarks)) {
+            cells.put(ProductSheet.STATUS, WineStatus.DRAFT.name());
+        }
         cells.putIfAbsent(ProductSheet.INITIAL_STOCK, "0");
         var lacking = lacking(remarks);
         cells.keySet().removeIf(it -> lacking.contains(it) && !it.equals("name"));

@@ -47,14 +47,16 @@ final class ProducerNames {
 
     /// Moves a place from `Exemple, Jura` to the region, and respells `Haut-Merle` beside `Château
     /// Haut Merle`.
-    static void align(Map<String, String> cells) {
+    ///
+    /// @return whether the name or the producer has changed
+    static boolean align(Map<String, String> cells) {
         var name = cells.getOrDefault("name", "");
         var producer = cells.getOrDefault("producer", "");
         if (name.isEmpty()
                 || producer.isEmpty()
                 || name.length() > LENGTH_MAX
                 || producer.length() > LENGTH_MAX) {
-            return;
+            return false;
         }
         var parts = WITH_ADDITION.matcher(producer);
         if (parts.matches() && !SearchText.joined(name).contains(SearchText.joined(producer))) {
@@ -68,8 +70,11 @@ final class ProducerNames {
                 producer = parts.group(1);
             }
         }
+        var respelled = respelled(List.of(name.split(" ")), List.of(producer.split(" ")));
+        boolean hasChanged = !respelled.equals(name) || !producer.equals(cells.get("producer"));
         cells.put("producer", producer);
-        cells.put("name", respelled(List.of(name.split(" ")), List.of(producer.split(" "))));
+        cells.put("name", respelled);
+        return hasChanged;
     }
 
     /// The whole producer may stand anywhere in the name, and its last words at the start.
