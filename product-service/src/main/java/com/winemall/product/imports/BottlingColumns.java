@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -305,7 +306,8 @@ final class BottlingColumns {
             row.remark(VINTAGE, Code.INFERRED, year, "is taken from the name");
         }
         stated.add(name);
-        if (stated.sizes.isEmpty() && stated.isPlainBottle) {
+        readHeading(row, name, stated);
+        if (stated.sizes.isEmpty() && stated.isPlainBottle && !row.hasFault(SIZE)) {
             stated.sizes.add(Bottling.BOTTLE_ML_DEFAULT);
         }
         if (stated.sizes.isEmpty() && !row.hasFault(SIZE)) {
@@ -320,6 +322,28 @@ final class BottlingColumns {
                     .flatMap(it -> ask(row, PACK, it))
                     .ifPresent(stated.packs::add);
         }
+    }
+
+    /// A list does not show where a heading ends, so its size gives a warning.
+    private void readHeading(WrittenRow row, WrittenName name, Stated stated) {
+        var text = row.text(Headings.SIZE);
+        if (text.isEmpty()
+                || !stated.sizes.isEmpty()
+                || row.hasFault(SIZE)
+                || name.unclearSize().isPresent()) {
+            return;
+        }
+        var named = Shelf.of(text).millilitres();
+        var sizes =
+                Stream.concat(OFFERED_SIZES.stream(), Stream.ofNullable(named))
+                        .distinct()
+                        .sorted()
+                        .toList();
+        row.ask(Question.aboutWord(SIZE, SIZE, text, sizes, Objects.toString(named, null)))
+                .ifPresent(it -> {
+                    stated.sizes.add(Integer.valueOf(it));
+                    row.remark(SIZE, Code.INFERRED, it, "is taken from the heading");
+                });
     }
 
     private void putVintage(WrittenRow row, String vintage) {

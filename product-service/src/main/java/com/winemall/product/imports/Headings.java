@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +22,9 @@ final class Headings {
     /// The field under which a row gets the name of the [WineType] that its headings give.
     static final String TYPE = "typeOfHeading";
 
+    /// The field under which a row gets the text of the heading that names its size.
+    static final String SIZE = "sizeOfHeading";
+
     static final String FIELD = "heading";
     private static final String PRODUCER = "PRODUCER";
     private static final String COUNTRY = "COUNTRY";
@@ -30,11 +32,6 @@ final class Headings {
 
     /// The row is a wine that has only its name.
     private static final String WINE = "WINE";
-
-    /// A heading gives no size, so the rows below such a one would pass for ordinary bottles.
-    private static final Pattern SIZES =
-            Pattern.compile(
-                    "(?i)\\b(?:magnums?|half bottles?|halves|demi-bouteilles?|large formats?)\\b");
 
     private static final List<?> MEANINGS =
             Stream.concat(Stream.of(WineType.values()), Stream.of(PRODUCER, COUNTRY, REGION, WINE))
@@ -77,7 +74,8 @@ final class Headings {
                         .distinct()
                         .toList();
         var text = texts.size() == 1 ? texts.getFirst() : "";
-        var answer = text.isEmpty() ? WINE : readings.ask(question(text));
+        var shelf = Shelf.of(text);
+        var answer = text.isEmpty() ? WINE : answer(text, shelf);
         if (WINE.equals(answer)) {
             followsWine = true;
             var skipped = valueOf(Question.SKIP);
@@ -89,7 +87,11 @@ final class Headings {
         if (answer == null) {
             leftOut.accept(leftOut(row, text, Code.OPEN_QUESTION, text));
         }
-        enter(values(text, answer));
+        var values = values(text, shelf.rest(), answer);
+        if (shelf.hasSize()) {
+            values.put(SIZE, text);
+        }
+        enter(values);
         return true;
     }
 
@@ -98,10 +100,15 @@ final class Headings {
         return field -> row.get(field).isEmpty() ? valueOf(field) : row.get(field);
     }
 
-    private Question question(String text) {
-        if (SIZES.matcher(text).find()) {
-            return Question.aboutWord(FIELD, FIELD, text, MEANINGS, Question.SKIP);
-        }
+    /// A heading that names only a size raises its question in the rows that depend on it.
+    private @Nullable String answer(String text, Shelf shelf) {
+        return shelf.hasSize() && shelf.rest().chars().noneMatch(Character::isLetter)
+                ? Question.NONE
+                : readings.ask(
+                        Question.aboutWord(FIELD, FIELD, text, MEANINGS, presumed(shelf.rest())));
+    }
+
+    private @Nullable String presumed(String text) {
         var presumed = TypeWords.of(text).meaning(true);
         if (presumed == null || presumed.equals(Question.NONE)) {
             if (WrittenWords.countryAmong(text).isPresent()) {
@@ -115,10 +122,11 @@ final class Headings {
                 presumed = readings.ask(OTHERS);
             }
         }
-        return Question.aboutWord(FIELD, FIELD, text, MEANINGS, presumed);
+        return presumed;
     }
 
-    private static Map<String, String> values(String text, @Nullable String answer) {
+    /// @param rest the text without its sizes
+    private static Map<String, String> values(String text, String rest, @Nullable String answer) {
         Map<String, String> values = new HashMap<>();
         // `Dessert & Fortified` gives no type, but ends that of an earlier heading.
         if (!PRODUCER.equals(answer) && !TypeWords.of(text).types().isEmpty()) {
@@ -129,15 +137,15 @@ final class Headings {
             case Question.NONE -> {}
             case Question.SKIP -> values.putAll(Map.of(TYPE, "", Question.SKIP, text));
             case PRODUCER -> values.put("producer", text);
-            case REGION -> values.put("region", text);
+            case REGION -> values.put("region", rest);
             default -> {
                 values.put(
                         answer.equals(COUNTRY) ? "country" : TYPE,
-                        answer.equals(COUNTRY) ? text : answer);
-                WrittenWords.countryAmong(text)
-                        .or(() -> Places.countryIn(text))
+                        answer.equals(COUNTRY) ? rest : answer);
+                WrittenWords.countryAmong(rest)
+                        .or(() -> Places.countryIn(rest))
                         .ifPresent(it -> values.put("country", it));
-                Stream.of(text.split("[>:/,;()|·–]| - "))
+                Stream.of(rest.split("[>:/,;()|·–]| - "))
                         .map(String::strip)
                         .filter(it ->
                                 Places.isPlace(it) && !TermList.REGIONS.recognised(it).isEmpty())

@@ -206,8 +206,16 @@ record WrittenName(
                 : Optional.empty();
     }
 
+    static Pattern anyWord(List<String> words) {
+        return wholeWords(anyOf(words));
+    }
+
     private static String anyOf(String key) {
-        return WORDS.getOrDefault(key, List.of()).stream()
+        return anyOf(WORDS.getOrDefault(key, List.of()));
+    }
+
+    private static String anyOf(List<String> words) {
+        return words.stream()
                 .sorted(Comparator.comparing(String::length).reversed())
                 .map(Pattern::quote)
                 .collect(Collectors.joining("|", "(?:", ")"));

@@ -81,12 +81,40 @@ class GuidedListsTest {
     }
 
     @Test
-    void the_rows_below_a_heading_of_magnums_do_not_become_ordinary_bottles() {
-        var file = TITLES + "Price\nAmsel;Vogel;Red;Germany;12\nMAGNUMS\nFink;Vogel;Red;Germany;30";
+    void a_heading_gives_its_size_to_the_rows_below_that_state_none() {
+        var file =
+                """
+                Wine;Producer;Country;Price
+                Red;;;
+                Amsel;Vogel;Germany;12
+                Red Magnums;;;
+                Amsel;Vogel;Germany;30
+                Amsel 3L;Vogel;Germany;70
+                HALF BOTTLES;;;
+                Champagne;;;
+                Perle;Oiseau;France;22
+                White (50cl);;;
+                Fink;Vogel;Germany;9
+                """;
 
-        var rows = plan(file, null, "HEADINGS", "PRODUCER");
+        assertThat(rows(plan(file, null), "name type bottleMl price"))
+                .containsExactly(
+                        "Amsel|RED|750|1200 bottleMl:INFERRED",
+                        "Amsel|RED|1500|3000 bottleMl:INFERRED",
+                        "Amsel|RED|3000|7000",
+                        "Perle|SPARKLING|375|2200 bottleMl:INFERRED",
+                        "Fink|WHITE|500|900 bottleMl:INFERRED");
+    }
 
-        assertThat(PlannedLists.verdict(rows.getLast())).startsWith("LEFT_OUT").contains("SKIPPED");
+    @ParameterizedTest
+    @ValueSource(strings = {"Large formats", "Magnums & Jeroboams", "Halves / Magnums"})
+    void a_heading_that_leaves_the_size_open_is_asked_about(String heading) {
+        var file = TITLES + "Price\n" + heading + "\nFink;Vogel;Red;Germany;90";
+
+        assertThat(rows(plan(file, null), "bottleMl"))
+                .containsExactly("INCOMPLETE bottleMl:OPEN_QUESTION");
+        assertThat(rows(plan(file, null, heading, "3000"), "bottleMl"))
+                .containsExactly("3000 bottleMl:INFERRED");
     }
 
     @Test
