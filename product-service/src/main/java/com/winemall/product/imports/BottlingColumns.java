@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Reads the vintage, the size and the bottles in a case. Each may stand in a variant, in its own
 /// column or in the name. The first of these counts, and one that says otherwise gives a warning.
+/// A size may also stand in a [Shelf].
 final class BottlingColumns {
 
     static final List<String> VARIANTS = List.of("variant", "variant2", "variant3");
@@ -35,6 +36,11 @@ final class BottlingColumns {
     private static final String VINTAGE = "vintage";
     private static final String SIZE = "bottleMl";
     private static final String PACK = "packSize";
+
+    /// The fields that sort wines into groups, which may be those of a size.
+    private static final List<String> SHELVES =
+            List.of("type", "category", "style", "tags", Headings.SIZE);
+
     private static final List<String> NAMES = Translations.namesOf("name");
     private static final Predicate<String> IS_NUMBER =
             Pattern.compile("\\d{1,5}(?:[.,]\\d{1,17})?|[.,]\\d{1,3}").asMatchPredicate();
@@ -65,6 +71,7 @@ final class BottlingColumns {
     private final MappedFile file;
     private final int thisYear;
     private final Map<String, WrittenName> cellsRead = new HashMap<>();
+    private final Map<String, Shelf> shelvesRead = new HashMap<>();
     private final Question unit;
     private final Question pricePer;
     private final Question caseSize;
@@ -306,7 +313,9 @@ final class BottlingColumns {
             row.remark(VINTAGE, Code.INFERRED, year, "is taken from the name");
         }
         stated.add(name);
-        readHeading(row, name, stated);
+        if (row.isGuided() && name.unclearSize().isEmpty()) {
+            SHELVES.forEach(field -> readShelf(row, field, stated));
+        }
         if (stated.sizes.isEmpty() && stated.isPlainBottle && !row.hasFault(SIZE)) {
             stated.sizes.add(Bottling.BOTTLE_ML_DEFAULT);
         }
@@ -324,26 +333,31 @@ final class BottlingColumns {
         }
     }
 
-    /// A list does not show where a heading ends, so its size gives a warning.
-    private void readHeading(WrittenRow row, WrittenName name, Stated stated) {
-        var text = row.text(Headings.SIZE);
-        if (text.isEmpty()
-                || !stated.sizes.isEmpty()
-                || row.hasFault(SIZE)
-                || name.unclearSize().isPresent()) {
+    /// Takes the size from a category, a tag or a heading if the row has stated none. An unusual
+    /// one gives a warning, because variants share their categories, and a list does not show where
+    /// a heading ends.
+    private void readShelf(WrittenRow row, String field, Stated stated) {
+        if (!stated.sizes.isEmpty() || row.hasFault(SIZE)) {
             return;
         }
-        var named = Shelf.of(text).millilitres();
+        var parts = Shelf.parts(row.text(field)).filter(it -> shelf(it).hasSize()).toList();
+        if (parts.isEmpty()) {
+            return;
+        }
+        var named = parts.size() == 1 ? shelf(parts.getFirst()).millilitres() : null;
         var sizes =
                 Stream.concat(OFFERED_SIZES.stream(), Stream.ofNullable(named))
                         .distinct()
                         .sorted()
                         .toList();
+        var text = String.join(", ", parts);
         row.ask(Question.aboutWord(SIZE, SIZE, text, sizes, Objects.toString(named, null)))
-                .ifPresent(it -> {
-                    stated.sizes.add(Integer.valueOf(it));
-                    row.remark(SIZE, Code.INFERRED, it, "is taken from the heading");
-                });
+                .map(Integer::valueOf)
+                .ifPresent(stated.sizes::add);
+        stated.sizes.stream()
+                .filter(it -> it != Bottling.BOTTLE_ML_DEFAULT)
+                .forEach(it ->
+                        row.remark(SIZE, Code.INFERRED, it.toString(), "is taken from a category, a tag or a heading"));
     }
 
     private void putVintage(WrittenRow row, String vintage) {
@@ -424,6 +438,10 @@ final class BottlingColumns {
 
     private WrittenName cell(String text) {
         return cellsRead.computeIfAbsent(text, WrittenName::of);
+    }
+
+    private Shelf shelf(String text) {
+        return shelvesRead.computeIfAbsent(text, Shelf::of);
     }
 
     /// The values that the cells of a row state, the most reliable first.

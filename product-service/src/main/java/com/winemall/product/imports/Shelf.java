@@ -5,9 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// What a heading, such as `Champagne Magnums`, says about the size of its wines.
+/// What a heading, a category or a tag, such as `Champagne Magnums`, says about the size of its wines.
 ///
 /// @param hasSize whether the text has any word for a size
 /// @param millilitres null unless the text names exactly one size
@@ -15,12 +16,18 @@ import org.jspecify.annotations.Nullable;
 record Shelf(boolean hasSize, @Nullable Integer millilitres, String rest) {
 
     private static final String SOME_SIZE = "SOME_SIZE";
+    private static final Pattern SEPARATOR = Pattern.compile("[|;>]|(?<!\\d),|,(?!\\d)");
 
     /// The words of `shelves.txt` with their keys, in the order of the file.
     private static final List<Map.Entry<Pattern, String>> WORDS =
             WordLists.read("shelves").entrySet().stream()
                     .map(it -> Map.entry(WrittenName.anyWord(it.getValue()), it.getKey()))
                     .toList();
+
+    /// Splits a list such as `Red wine|France > Bordeaux|37,5 cl`.
+    static Stream<String> parts(String text) {
+        return SEPARATOR.splitAsStream(text).map(String::strip).distinct();
+    }
 
     static Shelf of(String text) {
         Set<String> sizes = new HashSet<>();

@@ -118,6 +118,29 @@ class GuidedListsTest {
     }
 
     @Test
+    void a_category_or_a_tag_gives_its_size_to_a_row_that_states_none() {
+        var file =
+                """
+                Name;Producer;Categories;Country;Tags;Price
+                Amsel;Vogel;Red Wine|Pfalz|750ml;Germany;;12
+                Amsel;Vogel;Red Wine|Pfalz|37,5 cl;Germany;;7
+                Amsel;Vogel;Red Wine;Germany;organic, Magnums;30
+                Fink;Vogel;Red Wine > Other formats;Germany;;90
+                Fink 3L;Vogel;Red Wine > Other formats;Germany;;90
+                Star;Vogel;Red Wine;Germany;75cl, Magnum;20
+                """;
+
+        assertThat(rows(plan(file, null), "bottleMl"))
+                .containsExactly(
+                        "750",
+                        "375 bottleMl:INFERRED",
+                        "1500 bottleMl:INFERRED",
+                        "INCOMPLETE bottleMl:OPEN_QUESTION",
+                        "3000",
+                        "INCOMPLETE bottleMl:OPEN_QUESTION");
+    }
+
+    @Test
     void a_price_for_a_case_needs_the_number_of_its_bottles() {
         var file = TITLES + "Price\nAmsel;Vogel;Red;Germany;90\nFink 12x75cl;Vogel;Red;Germany;150";
 
