@@ -232,10 +232,14 @@ final class ImportPlan {
         cells.put(ProductSheet.ID, id.toString());
         var step = new ImportStep(row.number(), id, true, false, Map.copyOf(cells));
         if (rules.apply(step, null, remarks) == null) {
+            if (mode == ImportMode.GUIDED) {
+                // The merchant knows a draft by its name, or else by its producer.
+                cells.computeIfAbsent("name", _ -> cells.get("producer"));
+            }
             if (mode != ImportMode.GUIDED || !cells.containsKey("name")) {
                 return PlannedRow.leftOut(row.number(), cells, remarks);
             }
-            step = IncompleteWine.withoutFaultyCells(step, remarks);
+            step = IncompleteWine.withoutFaultyCells(step.with(cells), remarks);
         }
         if (!IncompleteWine.lacksIdentity(remarks)) {
             known.add(step.cells());

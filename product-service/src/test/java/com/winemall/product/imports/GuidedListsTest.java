@@ -299,6 +299,20 @@ class GuidedListsTest {
     }
 
     @Test
+    void a_row_with_a_producer_and_no_name_is_a_draft_under_that_producer() {
+        var file = TITLES + "Price\n;Vogel;Red;Germany;12\n;Vogel;White;Germany;14\n;;Red;Spain;16";
+
+        var rows = plan(file, null);
+
+        assertThat(rows(rows, ""))
+                .containsExactly(
+                        "INCOMPLETE name:MISSING",
+                        "INCOMPLETE name:MISSING",
+                        "LEFT_OUT name:MISSING producer:MISSING");
+        assertThat(PlannedLists.cells(rows.getFirst(), "name price")).isEqualTo("Vogel|1200");
+    }
+
+    @Test
     void a_name_may_stand_in_two_columns() {
         var file = TITLES + "Cuvée;Price\nAmsel;Vogel;Red;Germany;Alte Reben 2020;19";
 
