@@ -228,6 +228,16 @@ final class ImportPlan {
                                         "is not stated, so " + value + " is assumed"));
                     }
                 });
+        var name = cells.getOrDefault("name", "");
+        var producer = cells.getOrDefault("producer", "");
+        if (mode == ImportMode.GUIDED && ProducerNames.isRepeated(name, producer)) {
+            remarks.add(
+                    ImportRemark.of(
+                            "producer",
+                            Code.UNLIKELY,
+                            producer + " " + name,
+                            "has a word that the name repeats, so the title has it twice"));
+        }
         var id = new ProductId(ids.next());
         cells.put(ProductSheet.ID, id.toString());
         var step = new ImportStep(row.number(), id, true, false, Map.copyOf(cells));

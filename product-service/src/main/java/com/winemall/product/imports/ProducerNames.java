@@ -1,11 +1,13 @@
 package com.winemall.product.imports;
 
 import com.winemall.product.vocabulary.SearchText;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Keeps a wine's title from naming its producer twice. The title leaves out the words that the
@@ -16,6 +18,9 @@ final class ProducerNames {
 
     /// A longer name or producer is refused anyway.
     private static final int LENGTH_MAX = 200;
+
+    /// Shorter words are mostly articles, which two names share by chance.
+    private static final int TELLING_WORD_MIN = 4;
 
     /// The words at the end of a producer that its wines' names often leave out.
     private static final Set<String> KINDS_OF_HOUSE =
@@ -75,6 +80,27 @@ final class ProducerNames {
         cells.put("producer", producer);
         cells.put("name", respelled);
         return hasChanged;
+    }
+
+    /// Whether the title would still repeat a word of the producer, as that of `Maison Merle` and
+    /// `Grand Merle Noir` does. Only the merchant knows which of the two to shorten.
+    static boolean isRepeated(String name, String producer) {
+        if (name.length() > LENGTH_MAX || producer.length() > LENGTH_MAX) {
+            return false;
+        }
+        var ofName = SearchText.words(name);
+        var ofProducer = SearchText.words(producer);
+        boolean isMerged =
+                IntStream.range(0, ofProducer.size())
+                        .anyMatch(skipped -> {
+                            var shared = ofProducer.subList(skipped, ofProducer.size());
+                            int at = Collections.indexOfSubList(ofName, shared);
+                            return skipped == 0 ? at >= 0 : at == 0;
+                        });
+        return !isMerged
+                && ofProducer.stream()
+                        .filter(it -> it.length() >= TELLING_WORD_MIN && !isKindOfHouse(it))
+                        .anyMatch(ofName::contains);
     }
 
     /// The whole producer may stand anywhere in the name, and its last words at the start.

@@ -234,9 +234,11 @@ class GuidedListsTest {
                     Oiseau Poulsard;Oiseau, Jura         = Oiseau|Oiseau Poulsard|Jura
                     Chateau Oiseau, Cuvée;Château Oiseau = Château Oiseau|Château Oiseau Cuvée|
                     HERON Merlot;Heron Wine Cellars      = Heron Wine Cellars|Heron Wine Cellars Merlot|
-                    Heron Estate Red;Heron Cellars       = Heron Cellars|Heron Estate Red|
-                    Santa Ave Tinto;Santa Garza          = Santa Garza|Santa Ave Tinto|
-                    Rosé;Rose Hill, Son & Daughter       = Rose Hill, Son & Daughter|Rosé|
+                    Heron Estate Red;Heron Cellars       = Heron Cellars|Heron Estate Red| producer:UNLIKELY
+                    Santa Ave Tinto;Santa Garza          = Santa Garza|Santa Ave Tinto| producer:UNLIKELY
+                    Grand Merle Noir;Maison Merle        = Maison Merle|Grand Merle Noir| producer:UNLIKELY
+                    Clos de la Pie;Mas de la Grive       = Mas de la Grive|Clos de la Pie|
+                    Rosé;Rose Hill, Son & Daughter       = Rose Hill, Son & Daughter|Rosé| producer:UNLIKELY
                     """)
     void the_name_spells_the_producer_as_the_producer_does(String cells, String wine) {
         var file = TITLES + "Price\n" + cells + ";Red;France;20";
