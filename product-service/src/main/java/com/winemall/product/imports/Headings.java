@@ -109,7 +109,12 @@ final class Headings {
     }
 
     private @Nullable String presumed(String text) {
-        var presumed = TypeWords.of(text).meaning(true);
+        var words = TypeWords.of(text);
+        var presumed = words.meaning(true);
+        // `Vino tinto Mirlo` may be a wine without a price, whose type says nothing about the next.
+        if (presumed != null && words.kinds().contains(Phrases.UNKNOWN)) {
+            return null;
+        }
         if (presumed == null || presumed.equals(Question.NONE)) {
             if (WrittenWords.countryAmong(text).isPresent()) {
                 presumed =

@@ -301,6 +301,19 @@ class GuidedListsTest {
     }
 
     @Test
+    void a_wine_without_a_price_does_not_pass_for_the_heading_of_its_type() {
+        var file = "Wine;Price\nVino tinto Mirlo;\nVino blanco Garza;9";
+
+        assertThat(rows(plan(file, null), "type"))
+                .containsExactly(
+                        "LEFT_OUT heading:OPEN_QUESTION",
+                        "INCOMPLETE producer:NO_PRODUCER type:MISSING country:MISSING");
+        assertThat(plan(file, null, "Vino tinto Mirlo", "WINE"))
+                .extracting(PlannedRow::outcome)
+                .containsExactly(PlannedRow.Outcome.INCOMPLETE, PlannedRow.Outcome.INCOMPLETE);
+    }
+
+    @Test
     void a_row_with_a_producer_and_no_name_is_a_draft_under_that_producer() {
         var file = TITLES + "Price\n;Vogel;Red;Germany;12\n;Vogel;White;Germany;14\n;;Red;Spain;16";
 
