@@ -328,6 +328,10 @@ final class BottlingColumns {
                             PricePer.notedIn(row.text("price"))
                                     .filter(PricePer.CASE::equals)
                                     .map(_ -> row.text("name")))
+                    // A plus may join the wines of a set.
+                    .or(() ->
+                            Optional.of(row.text("name"))
+                                    .filter(it -> row.isGuided() && it.contains(" + ")))
                     .flatMap(it -> ask(row, PACK, it))
                     .ifPresent(stated.packs::add);
         }

@@ -412,6 +412,15 @@ class GuidedListsTest {
     }
 
     @Test
+    void a_plus_between_two_names_raises_the_question_of_the_case() {
+        var file = TITLES + "Price\nAmsel + Fink;Vogel;Red;Germany;24";
+
+        assertThat(rows(plan(file, null), "packSize"))
+                .containsExactly("INCOMPLETE packSize:OPEN_QUESTION");
+        assertThat(rows(plan(file, null, "Amsel + Fink", "2"), "packSize")).containsExactly("2");
+    }
+
+    @Test
     void a_further_number_beside_a_size_raises_the_question_of_the_case() {
         var file = TITLES + "Size;Price\nAmsel;Vogel;Red;Germany;2-375ml;24";
 
