@@ -5786,7 +5786,7 @@ paths:
 
         `termsVersion` has to be one of the `versions` of `GET /api/shop/terms`, here and at the payment. Without it, the order stores the version that is in force. An order of a sale or by staff gets its version when its payment begins or a payment method is chosen. If `GET /api/shop` has an `ageToConfirm`, ask the buyer to confirm that age, and send it as `confirmedAge` (18 to 25) here or with the payment session. The order keeps the first one, and no call is refused for lacking it.
 
-        - `RESERVATION_LIMIT_REACHED` has `max` and `reserved`: the customer would have more bottles of a wine on backorder than the shop allows, which is 12 by default.
+        - `RESERVATION_LIMIT_REACHED` has `max` and `reserved`: the customer would have more bottles or cases of a wine on backorder than the shop allows, which is 12 by default.
         - `UNPAID_LIMIT_REACHED` has `unpaid` and `limit`, both in bottles.
         - `ORDERING_PAUSED` has `until`, and follows several orders that ended unpaid.
         - `FULFILMENT_NOT_POSSIBLE` means that the shop does not offer that fulfilment.

@@ -83,8 +83,8 @@ class OrderController {
                     lacking it.
 
                     - `RESERVATION_LIMIT_REACHED` has `max` and `reserved`: the customer would have
-                      more bottles of a wine on backorder than the shop allows, which is 12 by
-                      default.
+                      more bottles or cases of a wine on backorder than the shop allows, which is 12
+                      by default.
                     - `UNPAID_LIMIT_REACHED` has `unpaid` and `limit`, both in bottles.
                     - `ORDERING_PAUSED` has `until`, and follows several orders that ended unpaid.
                     - `FULFILMENT_NOT_POSSIBLE` means that the shop does not offer that fulfilment.
