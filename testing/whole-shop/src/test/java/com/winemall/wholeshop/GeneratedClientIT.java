@@ -3,6 +3,7 @@ package com.winemall.wholeshop;
 import static com.winemall.wholeshop.OpenMall.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.yaml.snakeyaml.nodes.Tag.TIMESTAMP;
 
 import com.winemall.local.client.Customers;
 import com.winemall.local.client.Offers;
@@ -17,7 +18,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.constructor.SafeConstructor;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -93,7 +96,7 @@ class GeneratedClientIT {
     /// The document is written without a running service.
     @Test
     void a_service_publishes_its_part_of_the_document() throws IOException {
-        Map<String, Object> read = new Yaml().load(Files.readString(DOCUMENT));
+        Map<String, Object> read = new Yaml(new TimesAsStrings()).load(Files.readString(DOCUMENT));
         JsonNode whole = JsonMapper.shared().valueToTree(read);
 
         var part = MALL.client().get("/docs/api/order-service", MALL.admin()).expect(200).body();
@@ -164,5 +167,15 @@ class GeneratedClientIT {
         var output = new String(process.getInputStream().readAllBytes(), UTF_8);
         assertThat(process.waitFor()).as(output).isZero();
         return output;
+    }
+
+    /// OpenAPI follows YAML 1.2, in which the times of the examples are strings. SnakeYAML follows
+    /// version 1.1, and would make dates of them.
+    private static final class TimesAsStrings extends SafeConstructor {
+
+        TimesAsStrings() {
+            super(new LoaderOptions());
+            yamlConstructors.put(TIMESTAMP, new ConstructYamlStr());
+        }
     }
 }

@@ -450,11 +450,11 @@ class KafkaFaultsIT {
     }
 
     /// Leaves out where the answers to copied records are noted: in the saga's log, and as the
-    /// version of the last outcome that an order has seen.
+    /// version of the last outcome that an order has seen, which is a change with a number.
     private static List<String> withoutAnswers(List<String> rows) {
         return rows.stream()
                 .filter(row -> !row.startsWith("saga_log"))
-                .map(row -> row.replaceAll("\"saga_version\": \\d+", ""))
+                .map(row -> row.replaceAll("\"(saga_version|change_number)\": \\d+", ""))
                 .toList();
     }
 
