@@ -151,7 +151,14 @@ class YearOfOrdersIT {
                                 List.of("ORDERS"),
                                 "active",
                                 false));
+        var priceChange =
+                post(
+                        "/api/price-changes",
+                        MALL.admin(),
+                        Map.of("ids", List.of(wine), "rule", Map.of("percent", 5)));
         return Map.of(
+                "/console/price-changes/",
+                priceChange,
                 "/console/webhooks/",
                 webhook,
                 "/console/announcements/",
