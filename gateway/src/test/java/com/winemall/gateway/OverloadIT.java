@@ -80,6 +80,15 @@ class OverloadIT {
     }
 
     @Test
+    void the_public_calls_of_the_checkout_are_not_shed_with_the_catalogue() {
+        letWait(6_000);
+
+        assertThat(Client.of(port).get("/api/products").status()).isEqualTo(503);
+        assertThat(Client.of(port).get("/api/checkout").status()).isEqualTo(200);
+        assertThat(Client.of(port).get("/api/addresses/rules").status()).isEqualTo(200);
+    }
+
+    @Test
     void a_cached_response_is_refused_only_to_a_poll() {
         letWait(6_000);
         var client = Client.of(port);
