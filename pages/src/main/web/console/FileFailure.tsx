@@ -21,7 +21,8 @@ export function FileFailure({ of: problem }: { of: Problem | undefined }) {
           {problem.errors.map(({ row, field, message }) => (
             <li>
               {row && `${row}, `}
-              {field}: {message}
+              {field}
+              {text.colon} {message}
             </li>
           ))}
         </ul>

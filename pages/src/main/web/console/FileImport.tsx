@@ -140,7 +140,8 @@ function TitleRow({ of: preview, onChoose }: { of: Preview; onChoose: (row: stri
         <option value={0}>{text.files.noTitles}</option>
         {preview.topRows.map((row) => (
           <option value={row.number}>
-            {row.number}: {row.text}
+            {row.number}
+            {text.colon} {row.text}
           </option>
         ))}
       </select>
@@ -204,7 +205,7 @@ function FieldTable({ of: { fields, columns }, labels, onChoose }: ChooserProps)
 }
 
 export const nameOf = ({ number, title, examples }: Column) =>
-  `${lettersOf(number)}: ${title || examples[0]}`;
+  `${lettersOf(number)}${text.colon} ${title || examples[0]}`;
 
 /** Returns the letters by which a spreadsheet names a column: 1 is A, and 27 is AA. */
 export const lettersOf = (column: number): string =>

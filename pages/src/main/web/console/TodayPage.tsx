@@ -67,7 +67,8 @@ function SystemLine() {
   return (
     <p class={faults.length > 0 ? "notice warning" : "soft"}>
       <a href={paths.system}>
-        {text.areas.system}: {isKnown ? verdictOn(faults) : text.checking}
+        {text.areas.system}
+        {text.colon} {isKnown ? verdictOn(faults) : text.checking}
       </a>
     </p>
   );
@@ -155,7 +156,7 @@ function ToDecide({ events }: { events: SaleEvent[] | undefined }) {
     if (status === "CLOSED") continue;
     if (itemsOf(event).some((it) => it.missing)) items.push([href, words.short({ name })]);
     if (ballot?.stage === "REVIEW" || ballot?.stage === "AWAITING_BEACON") {
-      items.push([href, `${name}: ${text.ballot.stages[ballot.stage]}`]);
+      items.push([href, `${name}${text.colon} ${text.ballot.stages[ballot.stage]}`]);
     }
   }
   for (const allocation of allocations.data?.content ?? []) {

@@ -223,8 +223,9 @@ function Summary({ allocation, item, reload }: ItemProps) {
               {money(price ?? wine.price)}.{" "}
             </>
           )}
-          {words.until}: {longDay(endsAt)} {time(endsAt)}. {words.grantOrder} {words.leftover}:{" "}
-          {words.destinations[leftover.to]}.{" "}
+          {words.until}
+          {text.colon} {longDay(endsAt)} {time(endsAt)}. {words.grantOrder} {words.leftover}
+          {text.colon} {words.destinations[leftover.to]}.{" "}
           {!!minimumBottles && text.offer.minimumIs({ bottles: minimumBottles })}
         </p>
         {isOver && <p class="soft">{words.over}</p>}

@@ -26,7 +26,7 @@ export function LeftoverChoice({ of: allocation }: { of?: AllocationItem }) {
   const options = [
     ["STAFF", words.destinations.STAFF],
     ["SALE", words.destinations.SALE],
-    ...releases.map(({ id, name }) => [id, `${words.destinations.RELEASE}: ${name}`]),
+    ...releases.map(({ id, name }) => [id, `${words.destinations.RELEASE}${text.colon} ${name}`]),
   ];
   return (
     <div class="field">

@@ -212,7 +212,8 @@ function Preview({ allocation, shares, rows, saved }: Props & { rows: CheckedRow
             <p key={productId}>
               {items.length > 1 && (
                 <>
-                  <WineTitle id={productId} />:{" "}
+                  <WineTitle id={productId} />
+                  {text.colon}{" "}
                 </>
               )}
               {words.sum({ customers: good.length, sum, most })}{" "}

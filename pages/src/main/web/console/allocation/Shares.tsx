@@ -67,7 +67,8 @@ function Row({ of: row }: { of: ListedShare }) {
                 .filter((name) => share[name] > 0)
                 .map((name) => (
                   <div class="soft">
-                    {words.columns[name]}: {number(share[name])}
+                    {words.columns[name]}
+                    {text.colon} {number(share[name])}
                   </div>
                 ))}
             </td>

@@ -67,8 +67,8 @@ export function CustomerRecord({ of: member, loaded }: RecordProps) {
               <ul>
                 {record.advertising.map(({ agreed, decidedAt, source }) => (
                   <li>
-                    {date(decidedAt)}: {agreed ? words.given : words.withdrawn} (
-                    {words.sources[source]})
+                    {date(decidedAt)}
+                    {text.colon} {agreed ? words.given : words.withdrawn} ({words.sources[source]})
                   </li>
                 ))}
               </ul>

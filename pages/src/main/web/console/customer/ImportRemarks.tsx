@@ -19,7 +19,8 @@ export const ImportRemarks = ({ of: { remarks } }: { of: Api["ImportedCustomers"
         <ul>
           {rows.map(({ row, email }) => (
             <li>
-              {text.fileRow} {row}: {email}
+              {text.fileRow} {row}
+              {text.colon} {email}
             </li>
           ))}
           {count > rows.length && <li>{words.more({ count: count - rows.length })}</li>}

@@ -36,12 +36,14 @@ export function MoneyEntries({ order, reload }: { order: Order; reload: () => Pr
       )}
       {missing > 0 && (
         <p>
-          {words.missing}: <strong>{money(missing)}</strong>
+          {words.missing}
+          {text.colon} <strong>{money(missing)}</strong>
         </p>
       )}
       {surplus > 0 && (
         <p class="notice warning">
-          {words.surplus}: {money(surplus)}
+          {words.surplus}
+          {text.colon} {money(surplus)}
         </p>
       )}
       {entries.length === 0 ? (

@@ -240,7 +240,7 @@ function Log({ entries }: { entries: LogEntry[] }) {
 
 const noteOf = ({ actor, note, attempt, reason, state }: LogEntry) =>
   actor
-    ? `${actor}: ${note ?? ""}`
+    ? `${actor}${text.colon} ${note ?? ""}`
     : attempt && attempt > 1
       ? text.time({ count: attempt })
       : reason

@@ -66,7 +66,7 @@ export function RefundForm({ order, withdrawals, reload }: Props) {
     setOthers(false);
     setMade(made + 1);
     await reload();
-    return `${money(sum)}: ${text.refundStates[state]}`;
+    return `${money(sum)}${text.colon} ${text.refundStates[state]}`;
   };
   return (
     <Action

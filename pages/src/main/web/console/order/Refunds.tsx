@@ -46,7 +46,8 @@ export function Refunds({ orderId, refunds, reload }: Props) {
                   (words) =>
                     words && (
                       <div class="soft">
-                        {text.forCustomer}: {words}
+                        {text.forCustomer}
+                        {text.colon} {words}
                       </div>
                     ),
                 )}

@@ -135,7 +135,8 @@ function Effect({ action, preview, hasCoupon }: EffectProps) {
           <summary>{text.messageSent}</summary>
           {undoesThen.length > 0 && (
             <p>
-              {text.undoneThen}: <code>{undoesThen.join(", ")}</code>
+              {text.undoneThen}
+              {text.colon} <code>{undoesThen.join(", ")}</code>
             </p>
           )}
           {sends.map(({ topic, messageType, messageId, message }) => (

@@ -36,7 +36,7 @@ export const Stuck = ({ span }: { span: number }) => (
       {
         title: text.waitsFor,
         cell: (saga) =>
-          saga.paused ? text.paused : `${waitsFor(saga)}: ${text.states[saga.state]}`,
+          saga.paused ? text.paused : `${waitsFor(saga)}${text.colon} ${text.states[saga.state]}`,
       },
       { title: text.since, cell: ({ since }) => <Since at={since} />, isAmount: true },
       {

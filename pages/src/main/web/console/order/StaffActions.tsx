@@ -14,7 +14,8 @@ export function StaffActions({ id }: { id: string }) {
     <Section title={text.staffActions.title}>
       {actions.map(({ at, by, subject, status }) => (
         <p>
-          <span class="soft">{`${day(at)}, ${time(at)}`}</span> <strong>{by}</strong>:{" "}
+          <span class="soft">{`${day(at)}, ${time(at)}`}</span> <strong>{by}</strong>
+          {text.colon}{" "}
           {subject === "STATUS" ? text.orderStates[status] : text.staffActions[subject]}
         </p>
       ))}

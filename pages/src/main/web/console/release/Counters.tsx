@@ -39,7 +39,8 @@ function Comparison({ of: event, productId }: { of: SaleEvent; productId: string
     <Section
       title={
         <>
-          {text.counters}: {name}
+          {text.counters}
+          {text.colon} {name}
           {itemsOf(event).length > 1 && (
             <>
               , <WineTitle id={productId} />

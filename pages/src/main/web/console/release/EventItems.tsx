@@ -97,7 +97,8 @@ function Bottles({ event, item, reload }: ItemProps) {
         {wine && (
           <>
             <a href={`${paths.stock}/${wine.id}`}>{titleOf(wine)}</a>,{" "}
-            {money(item.price ?? wine.price)}. {text.perCustomer}: {item.perCustomer}.{" "}
+            {money(item.price ?? wine.price)}. {text.perCustomer}
+            {text.colon} {item.perCustomer}.{" "}
           </>
         )}
         {!!minimumBottles && text.offer.minimumIs({ bottles: minimumBottles })}{" "}

@@ -122,7 +122,7 @@ function EarlyAccess({ form }: Props) {
             type="number"
             label={
               items.length > 1
-                ? `${text.offer.wineNumber({ number: index + 1 })}: ${text.firstQuantity}`
+                ? `${text.offer.wineNumber({ number: index + 1 })}${text.colon} ${text.firstQuantity}`
                 : text.firstQuantity
             }
             min={1}

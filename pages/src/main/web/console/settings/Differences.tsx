@@ -24,7 +24,8 @@ export function Differences({ of: { section, before = {}, after } }: { of: Setti
     <ul class="differences">
       {changed.map((field) => (
         <li>
-          <b>{labelOf(section, field)}</b>: <Value {...{ section, field }} of={before[field]} /> →{" "}
+          <b>{labelOf(section, field)}</b>
+          {text.colon} <Value {...{ section, field }} of={before[field]} /> →{" "}
           <Value {...{ section, field }} of={after[field]} />
         </li>
       ))}

@@ -159,7 +159,7 @@ function adviceFor(section: SectionName, field: string) {
   const [, name = field, index, part = ""] = field.split(/[.[\]]+/);
   const ofZone: Record<string, string> = words.zones.advice;
   if (name === "zones" && ofZone[part])
-    return `${words.zones.zone({ number: Number(index) + 1 })}: ${ofZone[part]}`;
+    return `${words.zones.zone({ number: Number(index) + 1 })}${text.colon} ${ofZone[part]}`;
   const advice: Record<string, string> = words.advice;
   return advice[name] ?? words.check({ label: labelOf(section, name) });
 }

@@ -92,7 +92,8 @@ function Changes({ of: rows, total }: { of: Example[]; total: number }) {
               <td>
                 {changes.map(({ field, from, to }) => (
                   <div>
-                    {labelOf(field)}: {valueOf(field, from)} → <b>{valueOf(field, to)}</b>
+                    {labelOf(field)}
+                    {text.colon} {valueOf(field, from)} → <b>{valueOf(field, to)}</b>
                   </div>
                 ))}
               </td>

@@ -130,7 +130,7 @@ function Asked({
               rangeOf(field, it),
             ]
               .filter(Boolean)
-              .join(": ")}
+              .join(`${text.colon} `)}
           </option>
         ))}
       </select>

@@ -82,14 +82,18 @@ export const Sentences = ({ of: remarks }: { of: Remark[] }) => (
   <>
     {remarks.map((remark) => (
       <div>
-        <b>{labelOf(remark.field)}:</b> {sentenceOf(remark)}
+        <b>
+          {labelOf(remark.field)}
+          {text.colon}
+        </b>{" "}
+        {sentenceOf(remark)}
       </div>
     ))}
   </>
 );
 
 const reasonOf = ({ field, code }: Remark) =>
-  `${labelOf(field)}: ${text.wineImport.remarks[code].reason}`;
+  `${labelOf(field)}${text.colon} ${text.wineImport.remarks[code].reason}`;
 
 /**
  * Returns the text of a remark. If the console has no text about the values that a field allows,

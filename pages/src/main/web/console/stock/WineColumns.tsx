@@ -59,7 +59,7 @@ export function WineColumns({ of: { fields, columns, remembered }, onChoose }: C
             <li key={number} class={field ? "" : "unanswered"}>
               <label for={`${id}-${number}`}>
                 {lettersOf(number)}
-                {title && `: ${title}`}
+                {title && `${text.colon} ${title}`}
               </label>
               <p class="soft" id={`${id}-${number}-values`}>
                 {examples.join(" · ") || text.files.emptyColumn}
