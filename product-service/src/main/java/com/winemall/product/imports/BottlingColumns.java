@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the vintage, the size and the bottles in a case. Each may stand in a variant, in its own
-/// column or in the name. The first of these counts, and one that says otherwise gives a warning.
-/// A size may also stand in a [Shelf].
+/// column or in the name. The first of these counts, and one that says otherwise gives a warning. A
+/// size may also stand in a [Shelf].
 final class BottlingColumns {
 
     static final List<String> VARIANTS = List.of("variant", "variant2", "variant3");
@@ -361,7 +361,11 @@ final class BottlingColumns {
         stated.sizes.stream()
                 .filter(it -> it != Bottling.BOTTLE_ML_DEFAULT)
                 .forEach(it ->
-                        row.remark(SIZE, Code.INFERRED, it.toString(), "is taken from a category, a tag or a heading"));
+                        row.remark(
+                                SIZE,
+                                Code.INFERRED,
+                                it.toString(),
+                                "is taken from a category, a tag or a heading"));
     }
 
     private void putVintage(WrittenRow row, String vintage) {

@@ -8,7 +8,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// What a heading, a category or a tag, such as `Champagne Magnums`, says about the size of its wines.
+/// What a heading, a category or a tag, such as `Champagne Magnums`, says about the size of its
+/// wines.
 ///
 /// @param hasSize whether the text has any word for a size
 /// @param millilitres null unless the text names exactly one size
