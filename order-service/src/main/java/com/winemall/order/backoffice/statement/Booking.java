@@ -10,12 +10,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// A movement of money, with what it was for. Amounts are in minor units and include VAT. Amounts
-/// and units are negative if the money left the shop.
+/// and units are negative if the money left the shop. An order's bookings are only ever added to: a
+/// booking keeps its lines, its rate and its country.
 ///
 /// @param saleId the release or allocation of the order, if it has one
 /// @param reference the provider's own id of the payment
-/// @param country of the delivery address; null if the order has no address
-/// @param vatPercent the rate that the order keeps; null if it has none, and then its VAT is 0
+/// @param country that the order was going to at the time; null for pick-up, and without an address
+/// @param vatPercent null if the merchant had named no rate, and then the VAT is 0
+/// @param isExport whether the order is free of VAT because it is exported; its rate is then 0
 /// @param lines the difference between what the shop had kept for each wine before, and after
 public record Booking(
         Instant at,
@@ -27,6 +29,7 @@ public record Booking(
         PaymentMethod method,
         @Nullable String country,
         @Nullable BigDecimal vatPercent,
+        boolean isExport,
         List<Line> lines) {
 
     public long amount() {
@@ -52,14 +55,21 @@ public record Booking(
         REFUND_BY_STAFF,
 
         /// A dispute was lost. It is listed on the day on which the shop learnt of the decision.
-        CHARGEBACK;
+        CHARGEBACK,
+
+        /// Takes back all that is kept of a paid order whose country or rate of VAT has changed, at
+        /// the former rate. No money has moved, and a [#REBOOKING] follows at the same time.
+        REVERSAL,
+
+        /// Books what the [#REVERSAL] before it took back, with the new country and rate.
+        REBOOKING;
 
         /// Returns by how much a booking of this kind changes the number of paid orders.
         public int ordersPaid() {
             return switch (this) {
                 case PAYMENT -> 1;
                 case CORRECTION -> -1;
-                case REFUND, REFUND_BY_STAFF, CHARGEBACK -> 0;
+                case REFUND, REFUND_BY_STAFF, CHARGEBACK, REVERSAL, REBOOKING -> 0;
             };
         }
     }

@@ -181,6 +181,8 @@ public record LedgerSheets(Ledger ledger, StaffWorkbook file) {
             case REFUND -> file.words().of("cell.refund");
             case REFUND_BY_STAFF -> file.words().of("cell.refundPaidByStaff");
             case CHARGEBACK -> file.words().of("cell.chargeback");
+            case REVERSAL -> file.words().of("cell.reversal");
+            case REBOOKING -> file.words().of("cell.rebooking");
         };
     }
 

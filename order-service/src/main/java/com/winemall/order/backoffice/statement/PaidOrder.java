@@ -128,7 +128,7 @@ record PaidOrder(
             }
         }
         return new Booking(
-                at, kind, id, customerId, saleId, reference, method, country, vatPercent, changed);
+                at, kind, id, customerId, saleId, reference, method, country, vatPercent, false, changed);
     }
 
     /// A line keeps its place when its units are refunded. So this list never changes, and neither
