@@ -1,0 +1,223 @@
+package com.winemall.order.invoices.document;
+
+import com.winemall.contracts.Language;
+import com.winemall.contracts.PaymentMethod;
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.util.Currency;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// All that an invoice or a credit note says. It is copied when the document is issued, and stored
+/// as JSON, so a new component has to be `@Nullable`.
+///
+/// Amounts are in minor units. Amounts and units are as the document prints them: a credit note has
+/// those of its booking with the opposite sign. Dates are in the shop's time zone.
+///
+/// @param corrects the invoice that a credit note corrects, or that a new invoice replaces; null if
+///   there is none, as for the refund of an order that was paid before invoices were turned on
+/// @param orderNumber as customers know it: `7F50 D1A6`
+/// @param closingText the merchant's own text, in the language of the document; it may have several
+///   lines
+public record Invoice(
+        Kind kind,
+        Reason reason,
+        String number,
+        LocalDate date,
+        @Nullable Reference corrects,
+        Language language,
+        Currency currency,
+        Seller seller,
+        Buyer buyer,
+        Delivery delivery,
+        String orderNumber,
+        Payment payment,
+        List<Line> lines,
+        Tax tax,
+        @Nullable String closingText,
+        Letterhead letterhead) {
+
+    public Invoice {
+        lines = List.copyOf(lines);
+        if (lines.isEmpty()) {
+            throw new IllegalArgumentException("document " + number + " has no lines");
+        }
+    }
+
+    /// Returns the total with VAT.
+    public long total() {
+        return lines.stream().mapToLong(Line::amount).sum();
+    }
+
+    public long vat() {
+        return lines.stream().mapToLong(Line::vat).sum();
+    }
+
+    public long net() {
+        return total() - vat();
+    }
+
+    public enum Kind {
+        INVOICE,
+        CREDIT_NOTE;
+
+        /// Turns a booking's amount or units into those of a document of this kind, and back.
+        public int sign() {
+            return this == INVOICE ? 1 : -1;
+        }
+    }
+
+    /// Why the document was issued. It decides what the document says about the money.
+    public enum Reason {
+        PAYMENT,
+
+        /// On an invoice, the customer's bank has sent a refund back.
+        REFUND,
+
+        /// On an invoice, a dispute that had been lost was won after all.
+        CHARGEBACK,
+
+        /// A payment had been recorded by mistake. No money moves.
+        CORRECTION,
+
+        /// The rate or the taxing country of a paid order has changed. No money moves.
+        VAT_CHANGE,
+
+        /// The buyer's particulars were mended. No money moves.
+        BUYER_CHANGE
+    }
+
+    /// Names another document.
+    public record Reference(String number, LocalDate date) {}
+
+    /// EN 16931 and the law demand a VAT number or a business number. A document without either is
+    /// still rendered, but its XML is not valid.
+    ///
+    /// @param name the legal name
+    /// @param address as the merchant has typed it
+    /// @param country two letters (ISO 3166-1)
+    /// @param businessNumber of the business registration, such as the SIREN or the 사업자등록번호
+    public record Seller(
+            String name,
+            @Nullable String representative,
+            @Nullable String address,
+            String country,
+            @Nullable String phone,
+            @Nullable String email,
+            @Nullable String businessNumber,
+            @Nullable String vatNumber) {}
+
+    /// @param name of the person
+    /// @param address the billing address; null if the customer has given no address at all
+    /// @param businessNumber of the company, which French and Korean invoices name
+    public record Buyer(
+            String name,
+            @Nullable String company,
+            @Nullable Address address,
+            @Nullable String businessNumber,
+            @Nullable String vatNumber) {}
+
+    /// @param postalCode null or empty where the country has none
+    /// @param town null where it is a part of the first line, as in Korea
+    /// @param country two letters (ISO 3166-1)
+    public record Address(
+            String line1,
+            @Nullable String line2,
+            @Nullable String postalCode,
+            @Nullable String town,
+            String country) {}
+
+    /// Each part is null if it is not known when the document is issued.
+    ///
+    /// @param name of the recipient, or of the store for a pick-up
+    /// @param address to which the wine is sent, or that of the store
+    /// @param date on which the wine was sent or collected
+    public record Delivery(
+            boolean pickUp,
+            @Nullable String name,
+            @Nullable Address address,
+            @Nullable LocalDate date) {}
+
+    /// @param method with which the order was paid
+    /// @param date on which the money of this document moved; if none moves, that of the order's
+    ///   payment
+    public record Payment(PaymentMethod method, LocalDate date) {}
+
+    /// A line may be negative, and may have units without an amount or VAT without an amount.
+    ///
+    /// @param title of the wine, in the language of the document; null for any other line
+    /// @param packSize the bottles in one unit
+    /// @param units 0 for what is no wine, and for a refund of an amount
+    /// @param unitPrice the shelf price of one unit, with VAT and before any discount
+    /// @param amount with VAT, after any discount
+    /// @param vat the part of the amount that is VAT
+    public record Line(
+            Subject subject,
+            @Nullable String title,
+            int packSize,
+            int units,
+            long unitPrice,
+            long amount,
+            long vat) {
+
+        public static Line wine(
+                String title, int packSize, int units, long unitPrice, long amount, long vat) {
+            return new Line(Subject.WINE, title, packSize, units, unitPrice, amount, vat);
+        }
+
+        public static Line delivery(long amount, long vat) {
+            return new Line(Subject.DELIVERY, null, 1, 0, 0, amount, vat);
+        }
+
+        public static Line other(long amount, long vat) {
+            return new Line(Subject.OTHER, null, 1, 0, 0, amount, vat);
+        }
+
+        public long net() {
+            return amount - vat;
+        }
+
+        public enum Subject {
+            WINE,
+            DELIVERY,
+
+            /// Money that no wine explains.
+            OTHER
+        }
+    }
+
+    /// The VAT of all lines.
+    ///
+    /// @param percent of the net price; 0 unless the category is `STANDARD`
+    /// @param country two letters, of the country whose VAT it is
+    public record Tax(Category category, BigDecimal percent, String country) {
+
+        /// @param percent null if the merchant has named no rate
+        public static Tax of(@Nullable BigDecimal percent, boolean isExport, String country) {
+            if (isExport) {
+                return new Tax(Category.EXPORT, BigDecimal.ZERO, country);
+            }
+            if (percent == null) {
+                return new Tax(Category.NO_RATE, BigDecimal.ZERO, country);
+            }
+            return new Tax(
+                    percent.signum() == 0 ? Category.ZERO_RATE : Category.STANDARD,
+                    percent,
+                    country);
+        }
+
+        public enum Category {
+            /// Any rate above 0.
+            STANDARD,
+            ZERO_RATE,
+            EXPORT,
+
+            /// The merchant has named no rate, so the document shows no VAT.
+            NO_RATE
+        }
+    }
+
+    /// @param shopName what customers call the shop
+    /// @param accent the merchant's colour as `#rrggbb`; null for that of the pages' own design
+    public record Letterhead(String shopName, @Nullable String accent) {}
+}
