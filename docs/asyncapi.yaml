@@ -126,6 +126,17 @@ channels:
       kafka:
         bindingVersion: "0.5.0"
         topic: order.queues
+  order.invoices:
+    address: order.invoices
+    summary: Invoices and credit notes.
+    description: "Key: orderId. From order-service to notification-service."
+    messages:
+      InvoiceIssued:
+        $ref: "#/components/messages/InvoiceIssued"
+    bindings:
+      kafka:
+        bindingVersion: "0.5.0"
+        topic: order.invoices
   order.settings:
     address: order.settings
     summary: The merchant's settings.
@@ -448,6 +459,20 @@ operations:
     channel:
       $ref: "#/channels/order.queues"
     summary: "Sends e-mails about joining a waitlist, and about its end."
+    tags:
+      - name: notification-service
+  order-service.send.order.invoices:
+    action: send
+    channel:
+      $ref: "#/channels/order.invoices"
+    summary: Sends the event once the PDF is stored.
+    tags:
+      - name: order-service
+  notification-service.receive.order.invoices:
+    action: receive
+    channel:
+      $ref: "#/channels/order.invoices"
+    summary: "Sends an e-mail with the PDF, and a webhook."
     tags:
       - name: notification-service
   order-service.send.order.settings:
@@ -3812,6 +3837,77 @@ components:
             wine:
               en: Château Margaux 2015
               ko: 샤또 마고 2015
+    InvoiceIssued:
+      name: InvoiceIssued
+      description: "An invoice or a credit note was issued, and order-service has stored its PDF."
+      headers:
+        type: object
+        properties:
+          ce_type:
+            const: InvoiceIssued
+      traits:
+        - $ref: "#/components/messageTraits/cloudEvent"
+      payload:
+        title: InvoiceIssued
+        type: object
+        required:
+          - invoiceId
+          - number
+          - kind
+          - orderId
+          - customerId
+          - total
+          - issuedAt
+        properties:
+          invoiceId:
+            type: string
+            format: uuid
+          number:
+            type: string
+            description: as printed on the document
+          kind:
+            $ref: "#/components/schemas/InvoiceKind"
+          orderId:
+            $ref: "#/components/schemas/OrderId"
+          customerId:
+            $ref: "#/components/schemas/CustomerId"
+          total:
+            type: integer
+            format: int64
+            description: "with VAT, in minor units; it is positive for a credit note, too"
+          corrects:
+            type: string
+            description: the number of the invoice that a credit note names; else absent
+          issuedAt:
+            type: string
+            format: date-time
+      bindings:
+        kafka:
+          bindingVersion: "0.5.0"
+          key:
+            type: string
+            format: uuid
+            description: The orderId.
+      examples:
+        - name: bare
+          payload:
+            invoiceId: "0199a0b0-0000-7000-8000-000000000070"
+            number: "2026-00041"
+            kind: INVOICE
+            orderId: "0199a0b0-0000-7000-8000-000000000001"
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            total: 989000
+            issuedAt: "2026-01-02T03:04:05.006007Z"
+        - name: full
+          payload:
+            invoiceId: "0199a0b0-0000-7000-8000-000000000071"
+            number: "2026-00042"
+            kind: CREDIT_NOTE
+            orderId: "0199a0b0-0000-7000-8000-000000000001"
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            total: 89000
+            corrects: "2026-00041"
+            issuedAt: "2026-01-02T03:30:00Z"
     SettingsChanged:
       name: SettingsChanged
       description: "The merchant's settings after a change, sent by order-service. Each message has all saved sections, so a consumer needs only the one with the highest version."
@@ -7420,6 +7516,13 @@ components:
           format: int32
           description: the bottles in one unit; absent for single bottles
       description: What an entry asks of one wine of a ballot.
+    InvoiceKind:
+      title: InvoiceKind
+      type: string
+      enum:
+        - INVOICE
+        - CREDIT_NOTE
+      description: Whether a document charges an amount or credits it.
     Kind:
       title: Kind
       type: string

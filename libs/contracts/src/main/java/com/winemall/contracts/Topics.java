@@ -3,6 +3,7 @@ package com.winemall.contracts;
 import com.winemall.contracts.coupon.CouponCommand;
 import com.winemall.contracts.coupon.CouponEvent;
 import com.winemall.contracts.order.EntryDecided;
+import com.winemall.contracts.order.InvoiceIssued;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.SaleNotice;
 import com.winemall.contracts.order.SettingsChanged;
@@ -24,6 +25,8 @@ public final class Topics {
     public static final Topic<EntryDecided> ORDER_ENTRIES =
             Topic.of("order.entries", EntryDecided.class);
     public static final Topic<SaleNotice> ORDER_QUEUES = Topic.of("order.queues", SaleNotice.class);
+    public static final Topic<InvoiceIssued> ORDER_INVOICES =
+            Topic.of("order.invoices", InvoiceIssued.class);
     public static final Topic<SettingsChanged> ORDER_SETTINGS =
             Topic.of("order.settings", SettingsChanged.class);
 
@@ -56,6 +59,7 @@ public final class Topics {
                     ORDER_EVENTS,
                     ORDER_ENTRIES,
                     ORDER_QUEUES,
+                    ORDER_INVOICES,
                     ORDER_SETTINGS,
                     ORDER_OUTCOMES,
                     ORDER_REPLIES,

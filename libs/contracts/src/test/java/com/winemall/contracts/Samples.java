@@ -7,6 +7,8 @@ import com.winemall.contracts.coupon.CouponEvent.CouponAssigned;
 import com.winemall.contracts.coupon.CouponEvent.CouponWaitlistLeft;
 import com.winemall.contracts.coupon.CouponEvent.CouponWaitlisted;
 import com.winemall.contracts.order.EntryDecided;
+import com.winemall.contracts.order.InvoiceIssued;
+import com.winemall.contracts.order.InvoiceKind;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.AddressChanged;
 import com.winemall.contracts.order.OrderEvent.OrderCancelRequested;
@@ -167,6 +169,7 @@ final class Samples {
         samples.concessions();
         samples.members();
         samples.settings();
+        samples.invoices();
         return samples.byGoldenFile;
     }
 
@@ -1270,6 +1273,32 @@ final class Samples {
                 topic,
                 new LinkRequest.AccountClaimRequested(
                         CUSTOMER, 3, "sommelier@example.com", "en", "oneTimeToken", true, AT));
+    }
+
+    private void invoices() {
+        add(
+                Topics.ORDER_INVOICES,
+                "bare",
+                new InvoiceIssued(
+                        id(70),
+                        "2026-00041",
+                        InvoiceKind.INVOICE,
+                        ORDER,
+                        CUSTOMER,
+                        989_000,
+                        null,
+                        AT));
+        add(
+                Topics.ORDER_INVOICES,
+                new InvoiceIssued(
+                        id(71),
+                        "2026-00042",
+                        InvoiceKind.CREDIT_NOTE,
+                        ORDER,
+                        CUSTOMER,
+                        89_000,
+                        "2026-00041",
+                        LATER));
     }
 
     private <M extends Message> void add(Topic<? super M> topic, M message) {

@@ -3,6 +3,7 @@ package com.winemall.contracts;
 import com.winemall.contracts.coupon.CouponCommand;
 import com.winemall.contracts.coupon.CouponEvent;
 import com.winemall.contracts.order.EntryDecided;
+import com.winemall.contracts.order.InvoiceIssued;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.AddressChanged;
 import com.winemall.contracts.order.OrderEvent.OrderCollected;
@@ -112,6 +113,17 @@ record Traffic(Topic<?> topic, String carries, List<Party> parties) {
                                     "notification-service",
                                     "Sends e-mails about joining a waitlist, and about its end.",
                                     SaleNotice.class)),
+                    on(
+                            Topics.ORDER_INVOICES,
+                            "Invoices and credit notes.",
+                            sends(
+                                    "order-service",
+                                    "Sends the event once the PDF is stored.",
+                                    InvoiceIssued.class),
+                            receives(
+                                    "notification-service",
+                                    "Sends an e-mail with the PDF, and a webhook.",
+                                    InvoiceIssued.class)),
                     on(
                             Topics.ORDER_SETTINGS,
                             "The merchant's settings.",

@@ -69,8 +69,15 @@ class WireTest {
     void every_record_and_enum_is_part_of_a_message() {
         var said = Stream.concat(Vocabulary.messages().stream(), Vocabulary.parts().stream());
 
-        // Messages carry units and bottles as plain numbers, and a language as its code.
-        var others = Stream.of(Topic.class, Units.class, Bottles.class, Language.class);
+        // Messages carry units and bottles as plain numbers, and a language as its code. The
+        // reference of a transfer follows from the order's id.
+        var others =
+                Stream.of(
+                        Topic.class,
+                        Units.class,
+                        Bottles.class,
+                        Language.class,
+                        TransferReference.class);
 
         assertThat(recordsAndEnums())
                 .containsExactlyInAnyOrderElementsOf(

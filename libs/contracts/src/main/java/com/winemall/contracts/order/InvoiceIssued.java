@@ -1,0 +1,31 @@
+package com.winemall.contracts.order;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.Message;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.WireName;
+import java.time.Instant;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/// An invoice or a credit note was issued, and order-service has stored its PDF.
+///
+/// @param number as printed on the document
+/// @param total with VAT, in minor units; it is positive for a credit note, too
+/// @param corrects the number of the invoice that a credit note names; else absent
+@WireName("InvoiceIssued")
+public record InvoiceIssued(
+        UUID invoiceId,
+        String number,
+        InvoiceKind kind,
+        OrderId orderId,
+        CustomerId customerId,
+        long total,
+        @Nullable String corrects,
+        Instant issuedAt)
+        implements Message {
+    @Override
+    public String key() {
+        return orderId.toString();
+    }
+}

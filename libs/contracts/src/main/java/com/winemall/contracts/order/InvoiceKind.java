@@ -1,0 +1,7 @@
+package com.winemall.contracts.order;
+
+/// Whether a document charges an amount or credits it.
+public enum InvoiceKind {
+    INVOICE,
+    CREDIT_NOTE
+}
