@@ -33,6 +33,8 @@
   tags: [Announcement, Notification, NewOrderRecipient, Suppression, SesNotification]
 - name: Report sales and payments
   tags: [Today, SalesReport, Statement, PaymentDifference, SecondPayment]
+- name: Issue invoices
+  tags: [Invoice, OrderInvoice]
 - name: Set up the shop
   tags: [Shop, Settings, ShopPicture, Opening, Closure, Staff]
 - name: Connect a program

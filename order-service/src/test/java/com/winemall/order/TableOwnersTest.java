@@ -74,6 +74,13 @@ class TableOwnersTest {
                     List.of("payment_difference", "payment_reconciliation", "lost_period"),
                     "fulfilment",
                     List.of("forgotten_address"),
+                    "invoices",
+                    List.of(
+                            "invoice",
+                            "invoice_series",
+                            "invoice_cursor",
+                            "invoice_task",
+                            "billing_address"),
                     "settings",
                     List.of("settings_change", "shop_picture"),
                     "shop",

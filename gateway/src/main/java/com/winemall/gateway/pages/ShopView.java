@@ -37,6 +37,7 @@ import org.jspecify.annotations.Nullable;
 /// @param terms the version in force
 /// @param privacy the version in force
 /// @param waysToPay those that the merchant has turned on; a customer or a sale may have fewer
+/// @param invoices whether a payment gets an invoice; absent if the shop has never issued any
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 record ShopView(
         @Nullable String name,
@@ -64,12 +65,14 @@ record ShopView(
         @Nullable String picture,
         @JsonInclude(ALWAYS) boolean open,
         @JsonInclude(ALWAYS) String zone,
-        List<PaymentMethod> waysToPay) {
+        List<PaymentMethod> waysToPay,
+        @Nullable Boolean invoices) {
 
     static ShopView of(ShopSettings settings, TrialMode trial, String terms, String privacy) {
         var merchant = settings.merchant();
         var region = settings.region();
         var look = settings.look();
+        var invoices = settings.invoices();
         return new ShopView(
                 merchant.name(),
                 merchant.representative(),
@@ -96,6 +99,7 @@ record ShopView(
                 look.picturePath(),
                 settings.opening().open(),
                 region.zone().getId(),
-                settings.paymentMethods().offered().stream().map(OfferedMethod::method).toList());
+                settings.paymentMethods().offered().stream().map(OfferedMethod::method).toList(),
+                invoices.firstEnabledAt().map(_ -> invoices.enabled()).orElse(null));
     }
 }

@@ -63,6 +63,8 @@ class Routes {
         add(ORDER_SERVICE, WEBHOOK, "/api/payments/notifications");
         add(ORDER_SERVICE, EXPORT, "/api/payments/statement", "/api/reports/**");
         add(ORDER_SERVICE, ORDINARY, "/api/payments/**");
+        add(ORDER_SERVICE, EXPORT, "/api/invoices/archive");
+        add(ORDER_SERVICE, ORDINARY, "/api/invoices/**", "/api/billing-addresses/latest");
         add(ORDER_SERVICE, WAITING, PreferWait::isIn, "/api/orders");
         add(ORDER_SERVICE, EXPORT, Routes::isForFile, "/api/orders");
         add(ORDER_SERVICE, ORDINARY, "/api/orders/**", "/api/stores/**");

@@ -34,6 +34,7 @@ class AuditController implements AuditApi {
 
     private final AuditQueries queries;
     private final ObjectProvider<Invariant> invariants;
+    private final ObjectProvider<ComputedInvariant> computedInvariants;
     private final ObjectProvider<Comparison> comparisons;
     private final ObjectProvider<AuditChanges> changes;
     private final Map<String, AuditFacts> facts;
@@ -43,6 +44,7 @@ class AuditController implements AuditApi {
     AuditController(
             AuditQueries queries,
             ObjectProvider<Invariant> invariants,
+            ObjectProvider<ComputedInvariant> computedInvariants,
             ObjectProvider<Comparison> comparisons,
             ObjectProvider<AuditChanges> changes,
             ObjectProvider<AuditFacts> facts,
@@ -50,6 +52,7 @@ class AuditController implements AuditApi {
             Clock clock) {
         this.queries = queries;
         this.invariants = invariants;
+        this.computedInvariants = computedInvariants;
         this.comparisons = comparisons;
         this.changes = changes;
         this.computed = computed;
@@ -65,9 +68,13 @@ class AuditController implements AuditApi {
             ids.addAll(changes(since));
         }
         var scope = scope(since == null, ids);
-        return Stream.concat(
+        return Stream.of(
                         invariants.orderedStream().map(invariant -> check(invariant, scope)),
+                        computedInvariants
+                                .orderedStream()
+                                .map(invariant -> invariant.check(since == null ? null : ids)),
                         comparisons.orderedStream().map(Comparison::compare))
+                .flatMap(checks -> checks)
                 .toList();
     }
 

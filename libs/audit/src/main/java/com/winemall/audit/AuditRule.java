@@ -59,6 +59,10 @@ public enum AuditRule {
     PAYING_ORDER_HAS_PAYMENT(ORDER, HOLD, 0, SETTLE_ORDER),
     PAYMENT_MATCHES_PROVIDER(ORDER, HOLD, 10, SETTLE_ORDER),
 
+    // Invoices, checked by order-service. A fault in them never holds an order.
+    INVOICES_MATCH_BOOKINGS(ORDER, NO_HOLD, 0),
+    INVOICE_NUMBERS_HAVE_NO_GAP(ORDER, NO_HOLD, 0),
+
     // Sales, checked by order-service.
     DUE_SALE_IS_HANDLED(SALE, NO_HOLD, 10),
     CANCELLED_SALE_HAS_NO_ORDER(SALE, NO_HOLD, 60),

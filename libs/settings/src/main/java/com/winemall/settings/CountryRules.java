@@ -20,6 +20,8 @@ import org.springframework.core.io.ClassPathResource;
 /// @param vatPercent absent unless one rate is known to apply to all wines
 /// @param withdrawalDaysMin 0 if the law demands no days for a return
 /// @param pricePerLitre whether each price has to be shown per litre, too
+/// @param invoices whether the console proposes to turn invoices on
+/// @param invoiceYears for how many years the console proposes to keep them
 public record CountryRules(
         String country,
         Currency currency,
@@ -27,7 +29,9 @@ public record CountryRules(
         @Nullable BigDecimal vatPercent,
         int withdrawalDaysMin,
         int minimumAge,
-        boolean pricePerLitre) {
+        boolean pricePerLitre,
+        boolean invoices,
+        int invoiceYears) {
 
     private static final Map<String, CountryRules> BY_COUNTRY = read();
 
@@ -61,6 +65,8 @@ public record CountryRules(
                 cells[3].equals("-") ? null : new BigDecimal(cells[3]),
                 Integer.parseInt(cells[4]),
                 Integer.parseInt(cells[5]),
-                cells[6].equals("yes"));
+                cells[6].equals("yes"),
+                cells[7].equals("yes"),
+                Integer.parseInt(cells[8]));
     }
 }

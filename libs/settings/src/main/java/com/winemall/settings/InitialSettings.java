@@ -79,6 +79,9 @@ public final class InitialSettings {
                                 .set("removedStores", List.of())
                                 .build(),
                         SectionBuilder.initial(Vat.class, binder).build(),
+                        SectionBuilder.initial(Invoicing.class, binder)
+                                .set("periods", List.of())
+                                .build(),
                         SectionBuilder.initial(TimesToPay.class, binder).build(),
                         SectionBuilder.initial(CustomerLimits.class, binder).build(),
                         SectionBuilder.initial(AgeRule.class, binder).build(),

@@ -11,6 +11,7 @@ public sealed interface Section
                 DeliveryOffer,
                 PickupOffer,
                 Vat,
+                Invoicing,
                 TimesToPay,
                 PaymentMethods,
                 CustomerLimits,

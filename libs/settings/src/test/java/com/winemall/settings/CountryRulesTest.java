@@ -22,7 +22,9 @@ class CountryRulesTest {
                                 new BigDecimal("20"),
                                 14,
                                 18,
-                                true));
+                                true,
+                                true,
+                                10));
     }
 
     @Test

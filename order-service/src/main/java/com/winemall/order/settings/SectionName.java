@@ -15,6 +15,7 @@ enum SectionName {
     DELIVERY("delivery", ShopSettings::delivery),
     PICKUP("pickup", ShopSettings::pickup),
     VAT("vat", ShopSettings::vat),
+    INVOICES("invoices", ShopSettings::invoices),
     TIMES_TO_PAY("timesToPay", ShopSettings::timesToPay),
     LIMITS("limits", ShopSettings::limits),
     AGE("age", ShopSettings::age),

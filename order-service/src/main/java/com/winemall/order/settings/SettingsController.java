@@ -4,6 +4,7 @@ import com.winemall.contracts.LocalizedText;
 import com.winemall.order.settings.SettingsForms.AgeForm;
 import com.winemall.order.settings.SettingsForms.DeliveryForm;
 import com.winemall.order.settings.SettingsForms.Edit;
+import com.winemall.order.settings.SettingsForms.InvoicingForm;
 import com.winemall.order.settings.SettingsForms.LanguagesForm;
 import com.winemall.order.settings.SettingsForms.LegalTextForm;
 import com.winemall.order.settings.SettingsForms.LimitsForm;
@@ -240,6 +241,27 @@ class SettingsController {
     @PutMapping("/api/settings/vat")
     SettingsView saveVat(Caller caller, @Valid @RequestBody Edit<VatForm> edit) {
         return save(caller, edit, SectionName.VAT, ShopSettings::vat);
+    }
+
+    @Operation(
+            summary = "Turn invoices on or off, and save what they say",
+            description =
+                    """
+                    Each payment that is booked while `enabled` is true gets an invoice. Invoices
+                    need the seller's particulars and a `vatNumber`. A `prefix` has capital letters,
+                    digits and hyphens, and a new one begins a new series of numbers.
+                    `value` is the whole section, and `basedOn` is the `version` that was read.
+                    """)
+    @RolesAllowed("ADMIN")
+    @ProblemCodes({"409 SELLER_INCOMPLETE", "409 SETTINGS_CHANGED"})
+    @PutMapping("/api/settings/invoices")
+    SettingsView saveInvoices(Caller caller, @Valid @RequestBody Edit<InvoicingForm> edit) {
+        saving.handle(
+                caller,
+                edit.basedOn(),
+                SectionName.INVOICES,
+                now -> edit.value().applyTo(now.invoices(), json).savedAt(clock.instant()));
+        return find();
     }
 
     @Operation(

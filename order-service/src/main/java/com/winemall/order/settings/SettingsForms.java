@@ -8,6 +8,7 @@ import com.winemall.settings.AgeRule;
 import com.winemall.settings.BankAccount;
 import com.winemall.settings.CustomerLimits;
 import com.winemall.settings.DeliveryOffer;
+import com.winemall.settings.Invoicing;
 import com.winemall.settings.Languages;
 import com.winemall.settings.LegalText;
 import com.winemall.settings.Look;
@@ -66,6 +67,17 @@ final class SettingsForms {
 
     record VatForm(@JsonAnySetter @Schema(hidden = true) Map<String, JsonNode> settings)
             implements SectionForm<Vat> {}
+
+    record InvoicingForm(
+            @Nullable @Valid ShortText closingText,
+            @JsonAnySetter @Schema(hidden = true) Map<String, JsonNode> settings)
+            implements SectionForm<Invoicing> {
+
+        @Override
+        public void fill(SectionBuilder<Invoicing> section, Invoicing before) {
+            section.set("closingText", closingText == null ? null : closingText.text());
+        }
+    }
 
     record TimesToPayForm(@JsonAnySetter @Schema(hidden = true) Map<String, JsonNode> settings)
             implements SectionForm<TimesToPay> {}

@@ -55,6 +55,7 @@ class SettingsRules {
             case MERCHANT -> checkMerchant(after);
             case REGION -> checkRegion(before.region(), after);
             case DELIVERY -> checkDelivery(after);
+            case INVOICES -> checkInvoices(after);
             case PICKUP -> checkPickup(before.pickup(), after);
             case TERMS, PRIVACY, VAT, TIMES_TO_PAY, LIMITS, AGE, LANGUAGES, WAYS_TO_PAY -> {}
         }
@@ -69,14 +70,34 @@ class SettingsRules {
         if (!after.opening().open()) {
             return;
         }
+        requireSeller(after, "each page and each mail");
+        checklist.requireComplete(before);
+    }
+
+    private static void requireSeller(ShopSettings after, String where) {
         var missing = after.merchant().missing(after.law());
         if (!missing.isEmpty()) {
             throw new ProblemException(
                     SettingsProblem.SELLER_INCOMPLETE,
-                    "By law, each page and each mail names the seller. Save the particulars first",
+                    "By law, %s names the seller. Save the particulars first".formatted(where),
                     Map.of("missing", missing));
         }
-        checklist.requireComplete(before);
+    }
+
+    private static void checkInvoices(ShopSettings after) {
+        var invoices = after.invoices();
+        // The numbers name files, and those that begin with TEST belong to test payments.
+        if (invoices.prefix() != null && !invoices.prefix().matches("(?!TEST)[A-Z0-9][A-Z0-9-]*")) {
+            throw ProblemException.invalid(
+                    "value.prefix",
+                    "must have only capital letters, digits and hyphens, and not begin with TEST or a hyphen");
+        }
+        if (invoices.enabled()) {
+            requireSeller(after, "each invoice");
+            if (invoices.vatNumber() == null) {
+                throw ProblemException.invalid("value.vatNumber", "is required by law");
+            }
+        }
     }
 
     private void checkLook(Look look) {

@@ -1,6 +1,7 @@
 package com.winemall.order.shop;
 
 import com.winemall.contracts.CustomerId;
+import com.winemall.starter.clients.api.AddresseeLookupApi.Addressee;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -21,6 +22,11 @@ public interface Members {
 
     /// Finds one member. Unlike the other lookups, this one is also open to the role CELLAR.
     Optional<Member> withId(CustomerId id, String authorization);
+
+    /// Finds the name and the language for a customer's invoice. It needs no operator.
+    ///
+    /// @return empty for a former customer
+    Optional<Addressee> addressee(CustomerId id);
 
     /// Returns the members of [#withIds] in a new map, which the caller may change.
     default Map<CustomerId, Member> byId(Collection<CustomerId> ids, String authorization) {

@@ -5,6 +5,8 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.order.shop.Members.Member;
 import com.winemall.starter.clients.ServiceClients;
 import com.winemall.starter.clients.ShopService;
+import com.winemall.starter.clients.api.AddresseeLookupApi;
+import com.winemall.starter.clients.api.AddresseeLookupApi.Addressee;
 import com.winemall.starter.clients.api.DirectoryApi;
 import com.winemall.starter.clients.api.DirectoryApi.Only;
 import com.winemall.starter.clients.api.MemberLookupApi;
@@ -16,6 +18,7 @@ import com.winemall.starter.web.ProblemException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -27,8 +30,8 @@ import org.springframework.stereotype.Component;
 import org.springframework.web.client.HttpClientErrorException;
 import org.springframework.web.client.RestClientException;
 
-/// Looks members up in user-service, with the operator's token. Only requests of staff use it, so
-/// customers' requests and timers do not depend on user-service.
+/// Looks members up in user-service, for requests of staff and for invoices. Customers' requests
+/// and the timers of orders do not depend on user-service.
 @Component
 class UserServiceMembers implements Members, MemberDirectory {
 
@@ -64,6 +67,12 @@ class UserServiceMembers implements Members, MemberDirectory {
                 return Optional.empty();
             }
         });
+    }
+
+    @Override
+    public Optional<Addressee> addressee(CustomerId id) {
+        var users = clients.withServiceKey(AddresseeLookupApi.class, ShopService.USERS);
+        return call(() -> users.addressees(Set.of(id.value()))).stream().findAny();
     }
 
     @Override

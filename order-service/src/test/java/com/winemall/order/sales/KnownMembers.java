@@ -1,10 +1,12 @@
 package com.winemall.order.sales;
 
 import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.Language;
 import com.winemall.order.shop.MemberDirectory;
 import com.winemall.order.shop.Members;
 import com.winemall.order.shop.Members.Member;
 import com.winemall.starter.clients.api.DirectoryApi.Only;
+import com.winemall.starter.clients.api.AddresseeLookupApi.Addressee;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +24,12 @@ public final class KnownMembers implements Members, MemberDirectory {
 
     private final List<Member> members = new CopyOnWriteArrayList<>();
     private final Map<UUID, List<CustomerId>> groups = new ConcurrentHashMap<>();
+    private volatile boolean isAway;
+
+    /// Lets the lookups for invoices fail.
+    public void setAway(boolean away) {
+        isAway = away;
+    }
 
     public Member add(String name, boolean emailConfirmed) {
         return add(new CustomerId(UUID.randomUUID()), name, emailConfirmed);
@@ -46,6 +54,14 @@ public final class KnownMembers implements Members, MemberDirectory {
         var group = UUID.randomUUID();
         groups.put(group, Stream.of(inGroup).map(Member::id).toList());
         return group;
+    }
+
+    @Override
+    public Optional<Addressee> addressee(CustomerId id) {
+        if (isAway) {
+            throw new IllegalStateException("user-service does not answer");
+        }
+        return withId(id, "").map(it -> new Addressee(id, it.name(), Language.ENGLISH));
     }
 
     @Override

@@ -18,11 +18,14 @@ import com.winemall.spreadsheets.DateRange;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
@@ -155,9 +158,40 @@ public class MoneyMovements {
         return new Ledger(keys, this::paidOrders);
     }
 
-    /// Returns all bookings of these orders, whose payments must have been captured.
+    /// Returns the sum of all bookings for each order that has a payment at this time or later.
+    ///
+    /// @param among null for all orders
+    public Map<OrderId, Long> sumsOfOrdersPaidSince(Instant time, @Nullable Set<OrderId> among) {
+        return select(
+                        """
+                        select movement.order_id, sum(movement.amount) as booked
+                        %s where at is not null %s
+                        group by movement.order_id
+                        having bool_or(kind = 'PAYMENT' and at >= :start)
+                        """
+                                .formatted(
+                                        MOVEMENTS,
+                                        among == null
+                                                ? ""
+                                                : "and movement.order_id = any(:ids::uuid[])"),
+                        new DateRange(time, null))
+                .param("ids", among == null ? null : texts(among, OrderId::value))
+                .query((row, _) ->
+                        Map.entry(
+                                new OrderId(row.getObject("order_id", UUID.class)),
+                                row.getLong("booked")))
+                .list()
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    /// Returns all bookings of these orders, whose payments must have been captured. Those of one
+    /// order are in the order in which they were booked.
     public List<Booking> bookingsOf(Set<OrderId> ids) {
-        return paidOrders(ids).stream().flatMap(it -> it.bookings().stream()).toList();
+        return paidOrders(ids).stream()
+                .sorted(Comparator.comparing(PaidOrder::paidAt))
+                .flatMap(it -> it.bookings().stream())
+                .toList();
     }
 
     private List<PaidOrder> paidOrders(Set<OrderId> ids) {

@@ -2,14 +2,23 @@ package com.winemall.order.orders.changes;
 
 import com.winemall.contracts.OrderId;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
 /// Reads the numbers that the trigger `number_change` gives to the changes of orders, payments and
-/// refunds.
+/// refunds, and to the money that goes back.
 @Repository
-class ChangeNumbers {
+public class ChangeNumbers {
+
+    private static final String CHANGES =
+            """
+            from (select change_number, id as order_id from customer_order
+                  union all select change_number, order_id from payment
+                  union all select change_number, order_id from refund
+                  union all select change_number, order_id from returned_money) as changes
+            """;
 
     private final JdbcClient jdbc;
 
@@ -22,7 +31,7 @@ class ChangeNumbers {
     /// The three statements have to stay in this order, each with a snapshot of its own. A
     /// transaction with a number up to `last` then either shows its lock, or has ended before the
     /// rows are read.
-    List<Change> after(long number, int max) {
+    public List<Change> after(long number, int max) {
         long last = last();
         long settled =
                 jdbc.sql(
@@ -40,13 +49,12 @@ class ChangeNumbers {
         return jdbc.sql(
                         """
                         select change_number, order_id
-                        from (select change_number, id as order_id from customer_order
-                              union all select change_number, order_id from payment
-                              union all select change_number, order_id from refund) as changes
+                        %s
                         where change_number > :after and change_number <= :settled
                         order by change_number
                         limit :max
-                        """)
+                        """
+                                .formatted(CHANGES))
                 .param("after", number)
                 .param("settled", settled)
                 .param("max", max)
@@ -57,9 +65,17 @@ class ChangeNumbers {
                 .list();
     }
 
-    long last() {
+    /// Returns the orders with a committed change after this number.
+    public Set<OrderId> ordersChangedAfter(long number) {
+        return jdbc.sql("select distinct order_id " + CHANGES + "where change_number > :after")
+                .param("after", number)
+                .query((row, _) -> new OrderId(row.getObject("order_id", UUID.class)))
+                .set();
+    }
+
+    public long last() {
         return jdbc.sql("select last_value from change_number").query(Long.class).single();
     }
 
-    record Change(long number, OrderId orderId) {}
+    public record Change(long number, OrderId orderId) {}
 }

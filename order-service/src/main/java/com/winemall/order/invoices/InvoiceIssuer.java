@@ -1,0 +1,219 @@
+package com.winemall.order.invoices;
+
+import com.winemall.contracts.Language;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.Topics;
+import com.winemall.contracts.order.InvoiceIssued;
+import com.winemall.contracts.order.InvoiceKind;
+import com.winemall.order.invoices.document.Invoice;
+import com.winemall.order.invoices.document.InvoiceRenderer;
+import com.winemall.order.orders.Orders;
+import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.payments.PaymentMode;
+import com.winemall.order.shop.Members;
+import com.winemall.order.shop.ShippingStop;
+import com.winemall.settings.Invoicing;
+import com.winemall.settings.Messages;
+import com.winemall.settings.ShopSettings;
+import com.winemall.starter.IdGenerator;
+import com.winemall.starter.clients.api.AddresseeLookupApi.Addressee;
+import com.winemall.starter.database.dataloss.DataLosses;
+import com.winemall.starter.messaging.Outgoing;
+import com.winemall.starter.messaging.outbox.Outbox;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionOperations;
+
+/// Issues the documents that an order lacks. Their numbers, their PDFs and their messages share one
+/// commit, so a failure or a kill leaves no gap and no document without its PDF.
+@Component
+class InvoiceIssuer {
+
+    private static final Logger log = LoggerFactory.getLogger(InvoiceIssuer.class);
+    private static final Messages TEXTS = Messages.named("orders");
+
+    private final InvoiceRenderer renderer = new InvoiceRenderer();
+    private final InvoiceStates states;
+    private final InvoiceTasks tasks;
+    private final Invoices invoices;
+    private final Orders orders;
+    private final Members members;
+    private final ShippingStop stop;
+    private final DataLosses dataLosses;
+    private final Supplier<PaymentMode> mode;
+    private final Outbox outbox;
+    private final TransactionOperations transaction;
+    private final IdGenerator ids;
+    private final Clock clock;
+
+    InvoiceIssuer(
+            InvoiceStates states,
+            InvoiceTasks tasks,
+            Invoices invoices,
+            Orders orders,
+            Members members,
+            ShippingStop stop,
+            DataLosses dataLosses,
+            Supplier<PaymentMode> mode,
+            Outbox outbox,
+            TransactionOperations transaction,
+            IdGenerator ids,
+            Clock clock) {
+        this.states = states;
+        this.tasks = tasks;
+        this.invoices = invoices;
+        this.orders = orders;
+        this.members = members;
+        this.stop = stop;
+        this.dataLosses = dataLosses;
+        this.mode = mode;
+        this.outbox = outbox;
+        this.transaction = transaction;
+        this.ids = ids;
+        this.clock = clock;
+    }
+
+    /// Returns the end of the names of all series that begin after a data loss. The lost numbers are
+    /// unknown, so no earlier series may go on. The time of a loss is new even if the database has
+    /// also lost its record of earlier ones.
+    static String suffixAfter(Instant dataLossNoticedAt) {
+        return "-" + Long.toString(dataLossNoticedAt.getEpochSecond(), 36).toUpperCase(Locale.ROOT);
+    }
+
+    /// @return false if nothing can be issued now, because another instance is at work or a data
+    ///   loss has not been audited yet
+    boolean handle(InvoiceTasks.Task task) {
+        var id = task.orderId();
+        var shop = states.storedSettings();
+        var state = states.of(id, shop.invoices());
+        if (!state.lacksDocuments()) {
+            tasks.finish(task);
+            return true;
+        }
+        var order = orders.find(id).orElseThrow();
+        // Later documents take the name and the language from the first one.
+        var addressee =
+                state.issued().isEmpty() ? members.addressee(order.customerId()).orElse(null) : null;
+        return transaction.execute(_ -> {
+            if (tasks.lockCursor().isEmpty() || stop.isInForce()) {
+                return false;
+            }
+            // This heartbeat is lost if the commit is, so that the loss of a number is noticed.
+            dataLosses.checkInTransaction();
+            issue(id, shop, addressee);
+            tasks.finish(task);
+            return true;
+        });
+    }
+
+    private void issue(OrderId id, ShopSettings shop, @Nullable Addressee addressee) {
+        // The state is read again under the lock, and the order after its bookings.
+        var state = states.of(id, shop.invoices());
+        var order = orders.find(id).orElseThrow();
+        var now = clock.instant();
+        var today = LocalDate.ofInstant(now, shop.zone());
+        var series = series(shop.invoices(), today);
+        var keptUntil =
+                LocalDate.of(today.getYear() + shop.invoices().retentionYears() + 1, 1, 1)
+                        .atStartOfDay(shop.zone())
+                        .toInstant();
+        var due =
+                invoiced(order, state, addressee, shop)
+                        .documentsDue(
+                                state.issued(),
+                                shop,
+                                today,
+                                () -> Invoices.number(series, invoices.nextNumberOf(series)));
+        for (var document : due) {
+            var event = event(order, document.content(), now);
+            invoices.insert(event, document, renderer.render(document.content()), keptUntil);
+            outbox.add(Outgoing.to(Topics.ORDER_INVOICES, "invoice/" + event.invoiceId(), event));
+            log.atInfo()
+                    .addKeyValue("orderId", id)
+                    .addKeyValue("number", event.number())
+                    .addKeyValue("kind", event.kind())
+                    .log("document issued");
+        }
+    }
+
+    private String series(Invoicing invoicing, LocalDate today) {
+        return (mode.get().test() ? "TEST-" : "")
+                + Objects.requireNonNullElse(invoicing.prefix(), "")
+                + today.getYear()
+                + dataLosses.readLastNoticedAt().map(InvoiceIssuer::suffixAfter).orElse("");
+    }
+
+    private InvoiceIssued event(Order order, Invoice content, Instant now) {
+        var corrected = content.kind() == Invoice.Kind.CREDIT_NOTE ? content.corrects() : null;
+        return new InvoiceIssued(
+                ids.next(),
+                content.number(),
+                InvoiceKind.valueOf(content.kind().name()),
+                order.id(),
+                order.customerId(),
+                content.total(),
+                corrected == null ? null : corrected.number(),
+                now);
+    }
+
+    /// Without a billing address, the buyer is the recipient of the parcel, or else the member.
+    private InvoicedOrder invoiced(
+            Order order, InvoiceState state, @Nullable Addressee addressee, ShopSettings shop) {
+        var earlier = InvoicedOrder.mainInvoice(state.issued()).map(IssuedDocument::content);
+        var language =
+                earlier.map(Invoice::language)
+                        .orElse(
+                                addressee == null
+                                        ? shop.language()
+                                        : shop.languageFor(addressee.language()));
+        var delivery = delivery(order, shop, language);
+        Invoice.Buyer buyer;
+        if (state.address() != null) {
+            buyer = state.address().address().buyer();
+        } else if (delivery.address() != null && delivery.name() != null) {
+            buyer = new Invoice.Buyer(delivery.name(), null, delivery.address(), null, null);
+        } else {
+            var name =
+                    addressee == null
+                            ? TEXTS.get(language, "invoice.unknownBuyer")
+                            : addressee.name();
+            buyer =
+                    earlier.map(Invoice::buyer)
+                            .orElse(new Invoice.Buyer(name, null, null, null, null));
+        }
+        return new InvoicedOrder(
+                state.bookings(),
+                buyer,
+                state.addressChangedAt(),
+                delivery,
+                language,
+                mode.get().test());
+    }
+
+    private static Invoice.Delivery delivery(Order order, ShopSettings shop, Language language) {
+        var receivedAt = order.handover().receivedAt();
+        var date = receivedAt == null ? null : LocalDate.ofInstant(receivedAt, shop.zone());
+        var to = order.fulfilment() == null ? null : order.fulfilment().address();
+        if (to != null) {
+            var address =
+                    new Invoice.Address(
+                            to.line1(), to.line2(), to.postalCode(), to.town(), to.country());
+            return new Invoice.Delivery(false, to.recipient(), address, date);
+        }
+        var storeId = order.handover().storeId();
+        var store =
+                shop.pickup().allStores().stream()
+                        .filter(it -> storeId != null && it.id().equals(storeId.value()))
+                        .map(it -> it.name().in(language) + ", " + it.address().in(language))
+                        .findAny();
+        return new Invoice.Delivery(storeId != null, store.orElse(null), null, date);
+    }
+}

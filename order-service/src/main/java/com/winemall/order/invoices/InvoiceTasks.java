@@ -1,0 +1,144 @@
+package com.winemall.order.invoices;
+
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlTimes.instant;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
+
+import com.winemall.contracts.OrderId;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+
+/// The orders that may lack a document, and the cursor in the changes of orders that finds them.
+@Repository
+class InvoiceTasks {
+
+    private static final Duration RETRY_FIRST = Duration.ofSeconds(5);
+    private static final Duration RETRY_MAX = Duration.ofMinutes(5);
+    private static final int ERROR_LENGTH_MAX = 300;
+
+    private final JdbcClient jdbc;
+
+    InvoiceTasks(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    /// Takes the lock under which changes are read and documents are issued.
+    ///
+    /// @return the number of the last change that was read; empty if another instance has the lock
+    Optional<Long> lockCursor() {
+        return jdbc.sql("select change_number from invoice_cursor for update skip locked")
+                .query(Long.class)
+                .optional();
+    }
+
+    long cursor() {
+        return jdbc.sql("select change_number from invoice_cursor").query(Long.class).single();
+    }
+
+    void moveCursor(long changeNumber) {
+        jdbc.sql("update invoice_cursor set change_number = :number")
+                .param("number", changeNumber)
+                .update();
+    }
+
+    /// An order whose attempt has failed is due again at once, because its change may be the cure.
+    void add(Collection<OrderId> orders, Instant now) {
+        jdbc.sql(
+                        """
+                        insert into invoice_task (order_id, due_at)
+                        select id, :now from unnest(:ids::uuid[]) as id order by id
+                        on conflict (order_id) do update
+                        set request = excluded.request,
+                            due_at = least(invoice_task.due_at, excluded.due_at)
+                        """)
+                .param("ids", texts(orders, OrderId::value))
+                .param("now", utc(now))
+                .update();
+    }
+
+    Optional<Task> next(Instant now) {
+        return jdbc.sql(
+                        """
+                        select order_id, request, failures from invoice_task
+                        where due_at <= :now
+                        order by due_at, order_id
+                        limit 1
+                        """)
+                .param("now", utc(now))
+                .query((row, _) ->
+                        new Task(orderId(row), row.getLong("request"), row.getInt("failures")))
+                .optional();
+    }
+
+    /// The task stays if its order has changed again meanwhile.
+    void finish(Task task) {
+        jdbc.sql("delete from invoice_task where order_id = :order and request = :request")
+                .param("order", task.orderId().value())
+                .param("request", task.request())
+                .update();
+    }
+
+    /// The pause before the next attempt doubles with each failure.
+    void fail(Task task, String error, Instant now) {
+        var pause = RETRY_FIRST.multipliedBy(1L << Math.min(task.failures(), 10));
+        jdbc.sql(
+                        """
+                        update invoice_task
+                        set failures = failures + 1, error = left(:error, :length), due_at = :due
+                        where order_id = :order
+                        """)
+                .param("order", task.orderId().value())
+                .param("error", error)
+                .param("length", ERROR_LENGTH_MAX)
+                .param("due", utc(now.plus(pause.compareTo(RETRY_MAX) < 0 ? pause : RETRY_MAX)))
+                .update();
+    }
+
+    Set<OrderId> orders() {
+        return jdbc.sql("select order_id from invoice_task").query((row, _) -> orderId(row)).set();
+    }
+
+    long countFailing() {
+        return jdbc.sql("select count(*) from invoice_task where failures > 0")
+                .query(Long.class)
+                .single();
+    }
+
+    List<InvoiceFailure> failures(int max) {
+        return jdbc.sql(
+                        """
+                        select order_id, failures, error, due_at from invoice_task
+                        where failures > 0
+                        order by order_id
+                        limit :max
+                        """)
+                .param("max", max)
+                .query((row, _) ->
+                        new InvoiceFailure(
+                                orderId(row),
+                                row.getInt("failures"),
+                                row.getString("error"),
+                                instant(row, "due_at")))
+                .list();
+    }
+
+    private static OrderId orderId(ResultSet row) throws SQLException {
+        return new OrderId(row.getObject("order_id", UUID.class));
+    }
+
+    record Task(OrderId orderId, long request, int failures) {}
+
+    /// An order whose documents could not be issued.
+    ///
+    /// @param error of the last attempt, in English
+    record InvoiceFailure(OrderId orderId, int attempts, String error, Instant nextAttemptAt) {}
+}

@@ -1,0 +1,241 @@
+package com.winemall.order.invoices;
+
+import com.winemall.contracts.Language;
+import com.winemall.order.backoffice.statement.AmountBreakdown;
+import com.winemall.order.backoffice.statement.Booking;
+import com.winemall.order.invoices.document.Invoice;
+import com.winemall.settings.Invoicing;
+import com.winemall.settings.Messages;
+import com.winemall.settings.ShopSettings;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// Decides which documents an order lacks, and what they say. Pure: no clock and no I/O. Each amount
+/// is copied from a booking, or is a sum of such amounts.
+///
+/// @param bookings those that get documents, the oldest first; see [#invoicedAmong]
+/// @param buyer to whom a new invoice is addressed
+/// @param buyerChangedAt when the billing address was given; null if the order has none
+/// @param language of a new invoice
+/// @param test whether the order was paid in trial mode
+public record InvoicedOrder(
+        List<Booking> bookings,
+        Invoice.Buyer buyer,
+        @Nullable Instant buyerChangedAt,
+        Invoice.Delivery delivery,
+        Language language,
+        boolean test) {
+
+    private static final Messages TEXTS = Messages.named("orders");
+
+    /// Returns each payment that was booked while invoices were on, and all bookings that follow
+    /// from it, whenever they were booked.
+    ///
+    /// @param all the bookings of one order, the oldest first
+    public static List<Booking> invoicedAmong(List<Booking> all, Invoicing invoicing) {
+        List<Booking> invoiced = new ArrayList<>();
+        boolean isInvoiced = false;
+        for (var booking : all) {
+            if (booking.kind() == Booking.Kind.PAYMENT) {
+                isInvoiced = invoicing.covers(booking.at());
+            }
+            if (isInvoiced) {
+                invoiced.add(booking);
+            }
+        }
+        return invoiced;
+    }
+
+    /// Returns the documents that are to be issued now: one for each booking with an amount that has
+    /// none, and then a credit note and a new invoice if the billing address has changed.
+    ///
+    /// @param issued the order's documents so far, the oldest first
+    /// @param numbers is asked once for each document
+    public List<IssuedDocument> documentsDue(
+            List<IssuedDocument> issued,
+            ShopSettings shop,
+            LocalDate today,
+            Supplier<String> numbers) {
+        var writer = new Writer(this, new ArrayList<>(issued), shop, today, numbers);
+        withoutDocument(bookings, issued).forEach(writer::book);
+        if (hasNewBuyer(writer.all(), buyerChangedAt)) {
+            writer.readdress();
+        }
+        return List.copyOf(writer.all().subList(issued.size(), writer.all().size()));
+    }
+
+    static List<Booking> withoutDocument(List<Booking> bookings, List<IssuedDocument> issued) {
+        List<@Nullable String> names = new ArrayList<>();
+        issued.forEach(it -> names.add(it.booking()));
+        List<Booking> lacking = new ArrayList<>();
+        for (var booking : bookings) {
+            if (booking.amount() != 0 && !names.remove(IssuedDocument.nameOf(booking))) {
+                lacking.add(booking);
+            }
+        }
+        return lacking;
+    }
+
+    /// An order whose invoices are all credited has nothing left to mend.
+    static boolean hasNewBuyer(List<IssuedDocument> issued, @Nullable Instant changedAt) {
+        return changedAt != null
+                && issued.stream().mapToLong(IssuedDocument::signedTotal).sum() > 0
+                && mainInvoice(issued).filter(it -> !changedAt.equals(it.buyerChangedAt())).isPresent();
+    }
+
+    static Optional<IssuedDocument> mainInvoice(List<IssuedDocument> issued) {
+        return issued.reversed().stream().filter(IssuedDocument::isMainInvoice).findFirst();
+    }
+
+    /// Appends documents to `all`.
+    private record Writer(
+            InvoicedOrder order,
+            List<IssuedDocument> all,
+            ShopSettings shop,
+            LocalDate today,
+            Supplier<String> numbers) {
+
+        void book(Booking booking) {
+            var kind = booking.amount() > 0 ? Invoice.Kind.INVOICE : Invoice.Kind.CREDIT_NOTE;
+            var reason =
+                    switch (booking.kind()) {
+                        case PAYMENT -> Invoice.Reason.PAYMENT;
+                        case REFUND, REFUND_BY_STAFF -> Invoice.Reason.REFUND;
+                        case CHARGEBACK -> Invoice.Reason.CHARGEBACK;
+                        case CORRECTION -> Invoice.Reason.CORRECTION;
+                        case REVERSAL, REBOOKING -> Invoice.Reason.VAT_CHANGE;
+                    };
+            add(kind, reason, booking, booking.lines(), kind.sign());
+        }
+
+        /// Credits all that is still charged, and charges it again to the new buyer.
+        void readdress() {
+            Map<AmountBreakdown.Subject, Booking.Line> sums = new LinkedHashMap<>();
+            order.bookings().stream()
+                    .flatMap(it -> it.lines().stream())
+                    .forEach(it -> sums.merge(it.subject(), it, Writer::sum));
+            var kept =
+                    sums.values().stream()
+                            .filter(it -> it.units() != 0 || it.amount() != 0 || it.vat() != 0)
+                            .toList();
+            var last = order.bookings().getLast();
+            add(Invoice.Kind.CREDIT_NOTE, Invoice.Reason.BUYER_CHANGE, last, kept, 1);
+            add(Invoice.Kind.INVOICE, Invoice.Reason.BUYER_CHANGE, last, kept, 1);
+        }
+
+        private static Booking.Line sum(Booking.Line a, Booking.Line b) {
+            return new Booking.Line(
+                    a.subject(), a.units() + b.units(), a.amount() + b.amount(), a.vat() + b.vat());
+        }
+
+        /// A main invoice goes to the present buyer. Any other document follows the main invoice
+        /// before it, so that a credit note has the buyer of the invoice that it corrects.
+        private void add(
+                Invoice.Kind kind,
+                Invoice.Reason reason,
+                Booking booking,
+                List<Booking.Line> lines,
+                int sign) {
+            var earlier = mainInvoice(all).orElse(null);
+            boolean isMain = kind == Invoice.Kind.INVOICE && IssuedDocument.chargesAll(reason);
+            boolean replaces = isMain && reason != Invoice.Reason.PAYMENT;
+            var followed = isMain ? null : earlier;
+            var language = followed == null ? order.language() : followed.content().language();
+            var content =
+                    new Invoice(
+                            kind,
+                            reason,
+                            numbers.get(),
+                            today,
+                            earlier != null && (kind == Invoice.Kind.CREDIT_NOTE || replaces)
+                                    ? new Invoice.Reference(
+                                            earlier.content().number(), earlier.content().date())
+                                    : null,
+                            language,
+                            shop.region().currency(),
+                            seller(),
+                            followed == null ? order.buyer() : followed.content().buyer(),
+                            order.delivery(),
+                            booking.orderId().number(),
+                            new Invoice.Payment(booking.method(), dayOfMoney(reason, booking)),
+                            lines.stream().map(it -> line(it, sign, language)).toList(),
+                            Invoice.Tax.of(
+                                    booking.vatPercent(),
+                                    booking.isExport(),
+                                    Objects.requireNonNullElse(
+                                            booking.country(), shop.region().country())),
+                            closingText(language),
+                            new Invoice.Letterhead(shop.look().name(), shop.look().accent()));
+            all.add(
+                    new IssuedDocument(
+                            reason == Invoice.Reason.BUYER_CHANGE
+                                    ? null
+                                    : IssuedDocument.nameOf(booking),
+                            followed == null ? order.buyerChangedAt() : followed.buyerChangedAt(),
+                            content));
+        }
+
+        private LocalDate dayOfMoney(Invoice.Reason reason, Booking booking) {
+            var moved =
+                    switch (reason) {
+                        case PAYMENT, REFUND, CHARGEBACK -> booking;
+                        case CORRECTION, VAT_CHANGE, BUYER_CHANGE -> paymentBefore(booking);
+                    };
+            return LocalDate.ofInstant(moved.at(), shop.zone());
+        }
+
+        private Booking paymentBefore(Booking booking) {
+            var bookings = order.bookings();
+            return bookings.subList(0, bookings.indexOf(booking) + 1).reversed().stream()
+                    .filter(it -> it.kind() == Booking.Kind.PAYMENT)
+                    .findFirst()
+                    .orElseThrow();
+        }
+
+        private static Invoice.Line line(Booking.Line line, int sign, Language language) {
+            long amount = sign * line.amount();
+            long vat = sign * line.vat();
+            return switch (line.subject()) {
+                case AmountBreakdown.Wine wine ->
+                        Invoice.Line.wine(
+                                wine.title().in(language),
+                                wine.packSize(),
+                                sign * line.units(),
+                                wine.unitPrice(),
+                                amount,
+                                vat);
+                case AmountBreakdown.NoWine.DELIVERY -> Invoice.Line.delivery(amount, vat);
+                case AmountBreakdown.NoWine.OTHER -> Invoice.Line.other(amount, vat);
+            };
+        }
+
+        private Invoice.Seller seller() {
+            var merchant = shop.merchant();
+            return new Invoice.Seller(
+                    Objects.requireNonNullElse(merchant.name(), shop.look().name()),
+                    merchant.representative(),
+                    merchant.address(),
+                    shop.region().country(),
+                    merchant.phone(),
+                    merchant.email(),
+                    merchant.businessNumber(),
+                    shop.invoices().vatNumber());
+        }
+
+        private @Nullable String closingText(Language language) {
+            var own = shop.invoices().closingText();
+            var text = own == null ? null : own.in(language);
+            return order.test()
+                    ? TEXTS.get(language, "invoice.test") + (text == null ? "" : "\n" + text)
+                    : text;
+        }
+    }
+}

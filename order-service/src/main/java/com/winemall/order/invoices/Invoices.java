@@ -1,0 +1,307 @@
+package com.winemall.order.invoices;
+
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlTimes.instant;
+import static com.winemall.starter.database.jdbc.SqlTimes.instantOrNull;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.order.InvoiceIssued;
+import com.winemall.contracts.order.InvoiceKind;
+import com.winemall.order.invoices.document.Invoice;
+import com.winemall.order.invoices.document.InvoiceRenderer;
+import com.winemall.order.orders.core.payments.PaymentMode;
+import com.winemall.starter.web.PageOf;
+import com.winemall.starter.web.Paging;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.YearMonth;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+import tools.jackson.databind.json.JsonMapper;
+
+/// The tables `invoice` and `invoice_series`. A live shop lists only its real documents, and a shop
+/// in trial mode only those of its test payments.
+@Repository
+class Invoices {
+
+    private static final JsonMapper JSON = JsonMapper.shared();
+
+    private static final String VIEWS =
+            """
+            select id, number, kind, reason, corrects, order_id, customer_id, issued_on, issued_at,
+                   total, vat, test, nullif(missing_letters, '') as missing_letters, erased_at,
+                   coalesce(content #>> '{buyer,company}', content #>> '{buyer,name}') as buyer
+            from invoice
+            """;
+
+    private static final String IN_DAYS = "test = :test and issued_on between :first and :last ";
+    private static final LocalDate FAR_FUTURE = LocalDate.of(9999, 1, 1);
+
+    private final JdbcClient jdbc;
+    private final Supplier<PaymentMode> mode;
+
+    Invoices(JdbcClient jdbc, Supplier<PaymentMode> mode) {
+        this.jdbc = jdbc;
+        this.mode = mode;
+    }
+
+    /// Takes the next number of a series. A rollback gives it back, so that no gap is left.
+    int nextNumberOf(String series) {
+        return jdbc.sql(
+                        """
+                        insert into invoice_series (name, last_number) values (:name, 1)
+                        on conflict (name) do update set last_number = invoice_series.last_number + 1
+                        returning last_number
+                        """)
+                .param("name", series)
+                .query(Integer.class)
+                .single();
+    }
+
+    static String number(String series, int numberInSeries) {
+        return String.format(Locale.ROOT, "%s-%06d", series, numberInSeries);
+    }
+
+    void insert(
+            InvoiceIssued event,
+            IssuedDocument document,
+            InvoiceRenderer.Rendered rendered,
+            Instant keptUntil) {
+        var content = document.content();
+        int dash = content.number().lastIndexOf('-');
+        jdbc.sql(
+                        """
+                        insert into invoice (id, series, number_in_series, number, kind, reason, corrects,
+                                             order_id, customer_id, booking, buyer_changed_at, total, vat,
+                                             test, missing_letters, issued_at, issued_on, kept_until,
+                                             content, pdf)
+                        values (:id, :series, :numberInSeries, :number, :kind, :reason, :corrects,
+                                :order, :customer, :booking, :buyerChangedAt, :total, :vat,
+                                :test, :missingLetters, :issuedAt, :issuedOn, :keptUntil,
+                                :content::jsonb, :pdf)
+                        """)
+                .param("id", event.invoiceId())
+                .param("series", content.number().substring(0, dash))
+                .param("numberInSeries", Integer.parseInt(content.number().substring(dash + 1)))
+                .param("number", content.number())
+                .param("kind", content.kind().name())
+                .param("reason", content.reason().name())
+                .param("corrects", content.corrects() == null ? null : content.corrects().number())
+                .param("order", event.orderId().value())
+                .param("customer", event.customerId().value())
+                .param("booking", document.booking())
+                .param("buyerChangedAt", utc(document.buyerChangedAt()))
+                .param("total", document.signedTotal())
+                .param("vat", content.kind().sign() * content.vat())
+                .param("test", mode.get().test())
+                .param("missingLetters", String.join("", rendered.missingLetters()))
+                .param("issuedAt", utc(event.issuedAt()))
+                .param("issuedOn", content.date())
+                .param("keptUntil", utc(keptUntil))
+                .param("content", JSON.writeValueAsString(content))
+                .param("pdf", rendered.pdf())
+                .update();
+    }
+
+    /// Returns an order's documents, the oldest first, or empty if one of them is erased.
+    Optional<List<IssuedDocument>> documentsOf(OrderId order) {
+        var rows =
+                inMode(
+                                """
+                                select booking, buyer_changed_at, content from invoice
+                                where order_id = :order and test = :test
+                                order by position
+                                """)
+                        .param("order", order.value())
+                        .query((row, _) -> document(row))
+                        .list();
+        return rows.stream().anyMatch(Optional::isEmpty)
+                ? Optional.empty()
+                : Optional.of(rows.stream().flatMap(Optional::stream).toList());
+    }
+
+    private static Optional<IssuedDocument> document(ResultSet row) throws SQLException {
+        var content = row.getString("content");
+        return content == null
+                ? Optional.empty()
+                : Optional.of(
+                        new IssuedDocument(
+                                row.getString("booking"),
+                                instantOrNull(row, "buyer_changed_at"),
+                                JSON.readValue(content, Invoice.class)));
+    }
+
+    /// Returns the invoices less the credit notes of each order that has any.
+    ///
+    /// @param among null for all orders
+    Map<OrderId, Long> sums(@Nullable Set<OrderId> among) {
+        return inMode(
+                        "select order_id, sum(total) as total from invoice where test = :test %s group by order_id"
+                                .formatted(among == null ? "" : "and order_id = any(:ids::uuid[])"))
+                .param("ids", among == null ? null : texts(among, OrderId::value))
+                .query((row, _) ->
+                        Map.entry(
+                                new OrderId(row.getObject("order_id", UUID.class)),
+                                row.getLong("total")))
+                .list()
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    Optional<InvoiceView> find(UUID id) {
+        return views(jdbc.sql(VIEWS + "where id = :id").param("id", id)).stream().findAny();
+    }
+
+    /// Returns empty if there is no such document, or it is erased.
+    Optional<byte[]> pdf(UUID id) {
+        return jdbc.sql("select pdf from invoice where id = :id and pdf is not null")
+                .param("id", id)
+                .query((row, _) -> row.getBytes("pdf"))
+                .optional();
+    }
+
+    /// Returns an order's documents, the oldest first.
+    List<InvoiceView> of(OrderId order) {
+        return views(
+                jdbc.sql(VIEWS + "where order_id = :order order by position")
+                        .param("order", order.value()));
+    }
+
+    /// @param month null for all
+    PageOf<InvoiceView> newestFirst(@Nullable YearMonth month, Paging paging) {
+        long before =
+                paging.after() == null
+                        ? Long.MAX_VALUE
+                        : jdbc.sql("select position from invoice where id = :id")
+                                .param("id", paging.after())
+                                .query(Long.class)
+                                .optional()
+                                .orElseThrow(Paging::unknownAfter);
+        var content =
+                views(
+                        inMonth(
+                                        VIEWS
+                                                + "where "
+                                                + IN_DAYS
+                                                + "and position < :before order by position desc limit :size offset :offset",
+                                        month)
+                                .param("before", before)
+                                .param("size", paging.size())
+                                .param("offset", paging.offset()));
+        return PageOf.of(
+                content,
+                paging,
+                () ->
+                        inMonth("select count(*) from invoice where " + IN_DAYS, month)
+                                .query(Long.class)
+                                .single());
+    }
+
+    /// Returns the ids of a month's documents that are not erased, the oldest first.
+    List<UUID> idsIn(YearMonth month) {
+        return inMonth(
+                        "select id from invoice where %s and erased_at is null order by position"
+                                .formatted(IN_DAYS),
+                        month)
+                .query((row, _) -> row.getObject("id", UUID.class))
+                .list();
+    }
+
+    /// Returns what these documents say, the oldest first.
+    List<Entry> entries(List<UUID> ids) {
+        return jdbc.sql(
+                        """
+                        select id, content from invoice
+                        where id = any(:ids::uuid[]) and erased_at is null
+                        order by position
+                        """)
+                .param("ids", texts(ids, id -> id))
+                .query((row, _) ->
+                        new Entry(
+                                row.getObject("id", UUID.class),
+                                JSON.readValue(row.getString("content"), Invoice.class)))
+                .list();
+    }
+
+    /// Returns the invoices with letters that no font has, unless a later one has replaced them.
+    List<InvoiceView> withMissingLettersSince(Instant time, int max) {
+        return views(
+                inMode(
+                                VIEWS
+                                        + """
+                                        where test = :test and issued_at >= :since and kind = 'INVOICE'
+                                          and missing_letters <> ''
+                                          and not exists (select from invoice later
+                                                          where later.order_id = invoice.order_id
+                                                            and later.kind = 'INVOICE'
+                                                            and later.corrects = invoice.number)
+                                        order by issued_at desc
+                                        limit :max
+                                        """)
+                        .param("since", utc(time))
+                        .param("max", max));
+    }
+
+    /// Returns the number of the newest document whose series does not end with this text.
+    Optional<String> lastNumberOutside(String seriesSuffix) {
+        return inMode(
+                        """
+                        select number from invoice
+                        where test = :test and series not like '%' || :suffix
+                        order by position desc
+                        limit 1
+                        """)
+                .param("suffix", seriesSuffix)
+                .query(String.class)
+                .optional();
+    }
+
+    private JdbcClient.StatementSpec inMode(String sql) {
+        return jdbc.sql(sql).param("test", mode.get().test());
+    }
+
+    private JdbcClient.StatementSpec inMonth(String sql, @Nullable YearMonth month) {
+        return inMode(sql)
+                .param("first", month == null ? LocalDate.EPOCH : month.atDay(1))
+                .param("last", month == null ? FAR_FUTURE : month.atEndOfMonth());
+    }
+
+    private static List<InvoiceView> views(JdbcClient.StatementSpec statement) {
+        return statement.query((row, _) -> view(row)).list();
+    }
+
+    private static InvoiceView view(ResultSet row) throws SQLException {
+        int sign = Invoice.Kind.valueOf(row.getString("kind")).sign();
+        return new InvoiceView(
+                row.getObject("id", UUID.class),
+                row.getString("number"),
+                InvoiceKind.valueOf(row.getString("kind")),
+                Invoice.Reason.valueOf(row.getString("reason")),
+                row.getString("corrects"),
+                new OrderId(row.getObject("order_id", UUID.class)),
+                new CustomerId(row.getObject("customer_id", UUID.class)),
+                row.getString("buyer"),
+                row.getObject("issued_on", LocalDate.class),
+                instant(row, "issued_at"),
+                sign * row.getLong("total"),
+                sign * row.getLong("vat"),
+                row.getBoolean("test"),
+                row.getString("missing_letters"),
+                instantOrNull(row, "erased_at") != null);
+    }
+
+    record Entry(UUID id, Invoice content) {}
+}

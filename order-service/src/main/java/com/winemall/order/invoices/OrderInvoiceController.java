@@ -1,0 +1,177 @@
+package com.winemall.order.invoices;
+
+import com.winemall.order.orders.Orders;
+import com.winemall.order.orders.SeparationOfDuties;
+import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.web.NoStaffDecision;
+import com.winemall.order.orders.web.OrderAccess;
+import com.winemall.settings.CurrentSettings;
+import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.Problem;
+import com.winemall.starter.web.ProblemCodes;
+import com.winemall.starter.web.ProblemException;
+import com.winemall.tokens.Role;
+import io.swagger.v3.oas.annotations.Operation;
+import jakarta.annotation.security.RolesAllowed;
+import jakarta.validation.Valid;
+import java.time.Clock;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.transaction.support.TransactionOperations;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PutMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RestController;
+
+@RestController
+class OrderInvoiceController {
+
+    private static final Logger log = LoggerFactory.getLogger(OrderInvoiceController.class);
+
+    private static final Problem BILLING_ADDRESS_FIXED =
+            new Problem("BILLING_ADDRESS_FIXED", 409, "The billing address cannot be changed");
+
+    private final Orders orders;
+    private final Invoices invoices;
+    private final InvoiceStates states;
+    private final InvoiceTasks tasks;
+    private final BillingAddresses addresses;
+    private final SeparationOfDuties duties;
+    private final CurrentSettings settings;
+    private final TransactionOperations transaction;
+    private final Clock clock;
+
+    OrderInvoiceController(
+            Orders orders,
+            Invoices invoices,
+            InvoiceStates states,
+            InvoiceTasks tasks,
+            BillingAddresses addresses,
+            SeparationOfDuties duties,
+            CurrentSettings settings,
+            TransactionOperations transaction,
+            Clock clock) {
+        this.orders = orders;
+        this.invoices = invoices;
+        this.states = states;
+        this.tasks = tasks;
+        this.addresses = addresses;
+        this.duties = duties;
+        this.settings = settings;
+        this.transaction = transaction;
+        this.clock = clock;
+    }
+
+    @Operation(
+            summary = "Get an order's invoices, credit notes and billing address",
+            description =
+                    """
+                    They can be read by the order's customer, and by the roles SUPPORT and
+                    ACCOUNTING. A document is issued some seconds after its payment or refund, and
+                    later during a release; `pending` is true until then.
+                    """)
+    @RolesAllowed({"CUSTOMER", "SUPPORT", "ACCOUNTING"})
+    @ProblemCodes("404 ORDER_NOT_FOUND")
+    @GetMapping("/api/orders/{id}/invoices")
+    OrderInvoices find(Caller caller, @PathVariable UUID id) {
+        return viewOf(order(caller, id, caller.maySeeBuyersAndPayments()), caller);
+    }
+
+    @Operation(
+            summary = "Give or change the billing address of an order",
+            description =
+                    """
+                    Without one, an invoice goes to the delivery address, or else to the member's
+                    name. An invoice that is already issued is mended by a credit note and a new
+                    invoice. A customer can do that twice within 30 days of the first invoice, and
+                    the role SUPPORT at any time. An order that gets no invoice, or whose invoice is
+                    fully credited, gets `BILLING_ADDRESS_FIXED`. The same address changes nothing.
+                    """)
+    @RolesAllowed({"CUSTOMER", "SUPPORT"})
+    @NoStaffDecision
+    @ProblemCodes({"404 ORDER_NOT_FOUND", "409 BILLING_ADDRESS_FIXED"})
+    @PutMapping("/api/orders/{id}/billing-address")
+    OrderInvoices putBillingAddress(
+            Caller caller, @PathVariable UUID id, @Valid @RequestBody BillingAddress body) {
+        var order = order(caller, id, caller.has(Role.SUPPORT));
+        var address = body.normalized();
+        var before = viewOf(order, caller);
+        if (address.equals(before.billingAddress())) {
+            return before;
+        }
+        if (!before.addressChangeable()) {
+            throw new ProblemException(
+                    BILLING_ADDRESS_FIXED,
+                    "The order has no invoice to mend, or only the shop's staff can still mend it");
+        }
+        transaction.executeWithoutResult(_ -> {
+            addresses.put(order, address, clock.instant());
+            tasks.add(List.of(order.id()), clock.instant());
+        });
+        log.atInfo()
+                .addKeyValue("orderId", id)
+                .addKeyValue("callerId", caller.id())
+                .log("billing address changed");
+        return viewOf(order, caller);
+    }
+
+    @Operation(
+            summary = "Get the billing address that the caller's orders had last",
+            description = "The pages propose it for the next order.")
+    @RolesAllowed("CUSTOMER")
+    @GetMapping("/api/billing-addresses/latest")
+    LatestBillingAddress latestBillingAddress(Caller caller) {
+        return new LatestBillingAddress(
+                addresses.latestOf(caller.id()).map(BillingAddresses.Stored::address).orElse(null));
+    }
+
+    private Order order(Caller caller, UUID id, boolean isStaff) {
+        return isStaff
+                ? OrderAccess.asCustomerOrStaff(orders, caller, id)
+                : OrderAccess.asCustomer(orders, caller, id);
+    }
+
+    private OrderInvoices viewOf(Order order, Caller caller) {
+        var state = states.of(order.id(), settings.get().invoices());
+        return new OrderInvoices(
+                invoices.of(order.id()),
+                state.lacksDocuments(),
+                state.address() == null ? null : state.address().address(),
+                isAddressChangeable(order, state, caller));
+    }
+
+    private boolean isAddressChangeable(Order order, InvoiceState state, Caller caller) {
+        boolean isStaff = caller.has(Role.SUPPORT) && !duties.barsCallerFrom(order.customerId());
+        if (!isStaff && !order.customerId().equals(caller.id())) {
+            return false;
+        }
+        var shop = settings.get();
+        if (state.booked() > 0) {
+            return isStaff
+                    || state.customerMayChangeAddress(
+                            LocalDate.ofInstant(clock.instant(), shop.zone()));
+        }
+        return shop.invoices().enabled()
+                && !order.status().isEnded()
+                && !order.isRefunded()
+                && order.replaces() == null
+                && states.isUnpaid(order.id());
+    }
+
+    /// @param invoices with the credit notes, the oldest first
+    /// @param pending whether a further document is about to be issued
+    /// @param addressChangeable whether the caller can give or change the billing address
+    record OrderInvoices(
+            List<InvoiceView> invoices,
+            boolean pending,
+            @Nullable BillingAddress billingAddress,
+            boolean addressChangeable) {}
+
+    /// @param address absent if the caller has never given one
+    record LatestBillingAddress(@Nullable BillingAddress address) {}
+}
