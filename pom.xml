@@ -78,6 +78,9 @@
     <commons-validator.version>1.11.0</commons-validator.version>
     <libphonenumber.version>9.0.43</libphonenumber.version>
     <zxing.version>3.5.4</zxing.version>
+    <mustang.version>2.25.0</mustang.version>
+    <openhtmltopdf.version>1.1.65</openhtmltopdf.version>
+    <pdfbox.version>3.0.8</pdfbox.version>
     <spring-modulith.version>2.1.1</spring-modulith.version>
 
     <!-- the pages -->
@@ -419,6 +422,48 @@
         <groupId>org.apache.poi</groupId>
         <artifactId>poi-ooxml</artifactId>
         <version>${poi.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.github.openhtmltopdf</groupId>
+        <artifactId>openhtmltopdf-pdfbox</artifactId>
+        <version>${openhtmltopdf.version}</version>
+      </dependency>
+      <dependency>
+        <!-- Open HTML to PDF and Mustang bring different versions of PDFBox. -->
+        <groupId>org.apache.pdfbox</groupId>
+        <artifactId>pdfbox</artifactId>
+        <version>${pdfbox.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.pdfbox</groupId>
+        <artifactId>xmpbox</artifactId>
+        <version>${pdfbox.version}</version>
+      </dependency>
+      <dependency>
+        <!-- We only write Factur-X, and need neither its own PDF view, nor UBL, nor PDF/A-1. Saxon has to stay:
+             the JVM loads it to verify one of Mustang's classes, which a test JVM does not do. -->
+        <groupId>org.mustangproject</groupId>
+        <artifactId>library</artifactId>
+        <version>${mustang.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>com.helger</groupId>
+            <artifactId>en16931-cii2ubl</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>org.apache.pdfbox</groupId>
+            <artifactId>preflight</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>org.apache.xmlgraphics</groupId>
+            <artifactId>fop-core</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.mustangproject</groupId>
+        <artifactId>validator</artifactId>
+        <version>${mustang.version}</version>
       </dependency>
       <dependency>
         <!-- In Kotlin, so only for tests: our requests and PortOne's answers are read by its types. -->

@@ -5,6 +5,7 @@ Apache-2.0:
   - Apache 2.0
   - Apache License 2.0
   - Apache License Version 2.0
+  - Apache License version 2.0
   - Apache License, Version 2.0
   - Apache License, version 2.0
   - The Apache License, Version 2.0
@@ -20,14 +21,19 @@ BSD-2-Clause:
   - BSD 2-Clause License
 # The Eclipse Distribution License is this licence.
 BSD-3-Clause:
+  - BSD 3-clause New License
   - BSD License
   - EDL 1.0
   - Eclipse Distribution License - v 1.0
   - Eclipse Distribution License v. 1.0
   - The (New) BSD License
 Public Domain: []
-# These two bind only the library's own files, which we do not change. NOTICE has to say where their source is.
+# These three bind only the library's own files, which we do not change. NOTICE has to say where their source is.
 EPL-2.0:
   - EPL 2.0
 MPL-2.0:
+  - Mozilla Public License Version 2.0
   - Mozilla Public License, Version 2.0
+# A user also has to be able to replace the library, so it must stay a jar of its own.
+LGPL-2.1-or-later:
+  - GNU Lesser General Public License (LGPL), version 2.1 or later

@@ -54,6 +54,12 @@
       <artifactId>test-support</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <!-- Not in order-service, whose tests show that the shipped libraries suffice. -->
+      <groupId>org.mustangproject</groupId>
+      <artifactId>validator</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

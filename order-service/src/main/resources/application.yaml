@@ -7,6 +7,8 @@ spring:
     # While Redis is down, requests to events fail fast with 503.
     timeout: 1s
 server.port: 8083
+# It would warn for each invoice that it ignores the font's variants of letters.
+logging.level.org.apache.fontbox.ttf.CmapSubtable: error
 winemall:
   database: orders
   tracking.carriers:

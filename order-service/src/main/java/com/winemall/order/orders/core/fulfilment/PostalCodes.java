@@ -3,7 +3,7 @@ package com.winemall.order.orders.core.fulfilment;
 import java.util.List;
 
 /// Tells where an address has its post code.
-final class PostalCodes {
+public final class PostalCodes {
 
     /// The countries that write the code after the town. `address.ts` of the pages has this list,
     /// too.
@@ -18,7 +18,7 @@ final class PostalCodes {
 
     private PostalCodes() {}
 
-    static boolean followTheTownIn(String country) {
+    public static boolean followTheTownIn(String country) {
         return AFTER_TOWN.contains(country);
     }
 }

@@ -1,0 +1,254 @@
+package com.winemall.order.invoices.document;
+
+import static com.winemall.order.invoices.document.InvoiceTexts.FRANCE;
+import static com.winemall.order.invoices.document.InvoiceTexts.given;
+import static org.mustangproject.ZUGFeRD.model.TaxCategoryCodeTypeConstants.FREEEXPORT;
+import static org.mustangproject.ZUGFeRD.model.TaxCategoryCodeTypeConstants.STANDARDRATE;
+import static org.mustangproject.ZUGFeRD.model.TaxCategoryCodeTypeConstants.TAXEXEMPT;
+import static org.mustangproject.ZUGFeRD.model.TaxCategoryCodeTypeConstants.ZEROTAXPRODUCTS;
+
+import com.winemall.contracts.Alphanumerics;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.time.LocalDate;
+import java.util.Date;
+import java.util.GregorianCalendar;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.mustangproject.Contact;
+import org.mustangproject.IncludedNote;
+import org.mustangproject.Item;
+import org.mustangproject.LegalOrganisation;
+import org.mustangproject.Product;
+import org.mustangproject.ReferencedDocument;
+import org.mustangproject.SchemedID;
+import org.mustangproject.SubjectCode;
+import org.mustangproject.TradeParty;
+import org.mustangproject.ZUGFeRD.TransactionCalculator;
+import org.mustangproject.ZUGFeRD.ZUGFeRDExporterFromA3;
+
+/// Attaches a document's data to its pages as Factur-X, in the profile EN 16931, with Mustang.
+final class FacturX {
+
+    // Units of UN/ECE Recommendations 20 and 21.
+    private static final String BOTTLE = "XBO";
+    private static final String CASE = "XCS";
+    private static final String ONE = "C62";
+
+    // Schemes of identifiers: France's register of businesses, and its directory of recipients.
+    private static final String SIREN = "0002";
+    private static final String FRENCH_DIRECTORY = "0225";
+
+    /// Greece and Northern Ireland begin their VAT numbers with these in place of a country's code.
+    private static final Set<String> OTHER_VAT_PREFIXES = Set.of("EL", "XI");
+
+    private final Invoice invoice;
+    private final InvoiceTexts texts;
+
+    private FacturX(InvoiceTexts texts) {
+        this.invoice = texts.invoice();
+        this.texts = texts;
+    }
+
+    static byte[] attachTo(byte[] pages, InvoiceTexts texts) throws IOException {
+        try (var exporter = new ZUGFeRDExporterFromA3()) {
+            exporter.load(pages)
+                    .setProducer("WineMall")
+                    .setCreator("WineMall")
+                    .setCreatorTool("WineMall")
+                    .setProfile("EN16931")
+                    .setEnablePDFAttachmentCompression(true);
+            exporter.setTransaction(new FacturX(texts).transaction());
+            var pdf = new ByteArrayOutputStream();
+            exporter.export(pdf);
+            return pdf.toByteArray();
+        }
+    }
+
+    private org.mustangproject.Invoice transaction() {
+        var xml =
+                new org.mustangproject.Invoice()
+                        .setNumber(invoice.number())
+                        .setIssueDate(dateOf(invoice.date()))
+                        .setCurrency(invoice.currency().getCurrencyCode())
+                        .setSender(seller())
+                        .setRecipient(buyer())
+                        .setDeliveryAddress(recipient())
+                        .setSellerOrderReferencedDocument(
+                                new ReferencedDocument(invoice.orderNumber()))
+                        .setPaymentTermDescription(texts.settlement());
+        if (invoice.kind() == Invoice.Kind.CREDIT_NOTE) {
+            xml.setCreditNote();
+        }
+        var corrects = invoice.corrects();
+        if (corrects != null) {
+            xml.addInvoiceReferencedDocument(
+                    new ReferencedDocument(corrects.number(), dateOf(corrects.date())));
+        }
+        if (invoice.delivery().date() != null) {
+            xml.setDeliveryDate(dateOf(invoice.delivery().date()));
+        }
+        invoice.lines().forEach(line -> xml.addItem(item(line)));
+        xml.addNotes(texts.mentions().stream().map(FacturX::note).toList());
+        given(invoice.closingText()).ifPresent(xml::addGeneralNote);
+        settle(xml);
+        return xml;
+    }
+
+    /// The shop takes VAT out of its prices, whereas EN 16931 computes it from the net amount, with
+    /// two decimals even for won (BR-CO-17). The two can differ by about one minor unit, and readers
+    /// such as Mustang refuse any other VAT than the computed one. So the net amounts are the booked
+    /// ones, and the rounding amount brings the total to what was paid.
+    private void settle(org.mustangproject.Invoice xml) {
+        var paid = amountOf(invoice.total());
+        var rounding = paid.subtract(new TransactionCalculator(xml).getGrandTotal());
+        xml.setTotalPrepaidAmount(paid);
+        boolean isExact = rounding.signum() == 0;
+        if (!isExact) {
+            xml.setRoundingAmount(rounding)
+                    .addTaxNote(texts.get("rounding", texts.money(invoice.vat())));
+        }
+        if (texts.isSellerIn(FRANCE)) {
+            // B1 is an invoice for goods. B2 is one that is already paid, and may have no rounding.
+            xml.setBusinessProcessId(isExact ? "B2" : "B1");
+            if (isExact) {
+                xml.setDueDate(dateOf(invoice.payment().date()));
+            }
+        }
+    }
+
+    /// The price is the line's net amount for all its units, so nothing is rounded. A price must
+    /// not be negative (BR-27), so the quantity has the sign. If the units have another sign than
+    /// the amount, or there are none, the line counts as one sum.
+    private Item item(Invoice.Line line) {
+        boolean hasUnits = line.units() != 0 && Long.signum(line.net()) * line.units() >= 0;
+        int quantity = hasUnits ? line.units() : line.net() < 0 ? -1 : 1;
+        var unit = !hasUnits ? ONE : line.packSize() > 1 ? CASE : BOTTLE;
+        var product =
+                new Product(
+                        texts.nameOf(line),
+                        String.join(" ", texts.detailsOf(line)),
+                        unit,
+                        invoice.tax().percent().setScale(2, RoundingMode.HALF_UP));
+        product.setTaxCategoryCode(category());
+        texts.exemption().ifPresent(product::setTaxExemptionReason);
+        if (category().equals(FREEEXPORT) && texts.isSellerInEuropeanUnion()) {
+            product.setTaxExemptionReasonCode("VATEX-EU-G");
+        }
+        return new Item(product, amountOf(line.net()).abs(), BigDecimal.valueOf(quantity))
+                .setBasisQuantity(BigDecimal.valueOf(quantity).abs());
+    }
+
+    /// An export needs the seller's VAT number (BR-G-02), and counts as exempt without one.
+    private String category() {
+        return switch (invoice.tax().category()) {
+            case STANDARD -> STANDARDRATE;
+            case ZERO_RATE -> ZEROTAXPRODUCTS;
+            case EXPORT -> given(invoice.seller().vatNumber()).isPresent() ? FREEEXPORT : TAXEXEMPT;
+            case NO_RATE -> TAXEXEMPT;
+        };
+    }
+
+    private TradeParty seller() {
+        var seller = invoice.seller();
+        var party = new TradeParty().setName(seller.name()).setCountry(seller.country());
+        given(seller.address()).ifPresent(it -> party.setStreet(it.replaceAll("\\R+", ", ")));
+        given(seller.email()).ifPresent(party::setEmail);
+        party.setContact(
+                new Contact(
+                        given(seller.representative()).orElse(null),
+                        given(seller.phone()).orElse(null),
+                        given(seller.email()).orElse(null)));
+        identify(party, seller.businessNumber(), seller.vatNumber());
+        if (party.getVATID() == null) {
+            given(seller.businessNumber()).ifPresent(party::setTaxID);
+        }
+        return party;
+    }
+
+    private TradeParty buyer() {
+        var buyer = invoice.buyer();
+        var party = at(buyer.address(), texts.buyerCountry());
+        party.setName(given(buyer.company()).orElse(buyer.name()));
+        if (given(buyer.company()).isPresent()) {
+            given(buyer.name()).ifPresent(it -> party.setContact(new Contact().setName(it)));
+        }
+        identify(party, buyer.businessNumber(), buyer.vatNumber());
+        siren(party.getCountry(), buyer.businessNumber())
+                .ifPresent(it -> party.addUriUniversalCommunicationID(new SchemedID(FRENCH_DIRECTORY, it)));
+        return party;
+    }
+
+    private TradeParty recipient() {
+        var party = at(invoice.delivery().address(), texts.deliveryCountry());
+        given(invoice.delivery().name()).ifPresent(party::setName);
+        return party;
+    }
+
+    private static TradeParty at(Invoice.@Nullable Address address, String country) {
+        var party = new TradeParty().setCountry(country);
+        if (address != null) {
+            given(address.line1()).ifPresent(party::setStreet);
+            given(address.line2()).ifPresent(party::setAdditionalAddress);
+            given(address.postalCode()).ifPresent(party::setZIP);
+            given(address.town()).ifPresent(party::setLocation);
+        }
+        return party;
+    }
+
+    private static void identify(
+            TradeParty party, @Nullable String businessNumber, @Nullable String vatNumber) {
+        siren(party.getCountry(), businessNumber)
+                .map(it -> new LegalOrganisation(it, SIREN))
+                .or(() -> given(businessNumber).map(LegalOrganisation::new))
+                .ifPresent(party::setLegalOrganisation);
+        given(vatNumber).ifPresent(it -> party.setVATID(withPrefix(it, party.getCountry())));
+    }
+
+    /// Finds the SIREN in a text such as `RCS Dijon 732 829 320`, or at the start of a SIRET.
+    private static Optional<String> siren(String country, @Nullable String businessNumber) {
+        return given(businessNumber)
+                .filter(_ -> country.equals(FRANCE))
+                .map(it -> it.replaceAll("\\D", ""))
+                .filter(it -> it.length() == 9 || it.length() == 14)
+                .map(it -> it.substring(0, 9));
+    }
+
+    /// A VAT number has to begin with its country (BR-CO-09), which people leave out at home.
+    private static String withPrefix(String vatNumber, String country) {
+        var plain = Alphanumerics.of(vatNumber).toUpperCase(Locale.ROOT);
+        var prefix = plain.substring(0, Math.min(2, plain.length()));
+        if (OTHER_VAT_PREFIXES.contains(prefix) || List.of(Locale.getISOCountries()).contains(prefix)) {
+            return plain;
+        }
+        return (country.equals("GR") ? "EL" : country) + plain;
+    }
+
+    private static IncludedNote note(InvoiceTexts.Mention mention) {
+        return new IncludedNote(
+                mention.text(),
+                switch (mention.subject()) {
+                    case REGULATORY -> SubjectCode.REG;
+                    case EARLY_PAYMENT -> SubjectCode.AAB;
+                    case LATE_PAYMENT -> SubjectCode.PMD;
+                    case RECOVERY_COSTS -> SubjectCode.PMT;
+                });
+    }
+
+    /// EN 16931 has two decimals for every currency.
+    private BigDecimal amountOf(long minorUnits) {
+        return BigDecimal.valueOf(minorUnits, invoice.currency().getDefaultFractionDigits())
+                .setScale(2, RoundingMode.HALF_UP);
+    }
+
+    /// Mustang takes the day from an instant, in the JVM's time zone.
+    private static Date dateOf(LocalDate day) {
+        return new GregorianCalendar(day.getYear(), day.getMonthValue() - 1, day.getDayOfMonth())
+                .getTime();
+    }
+}
