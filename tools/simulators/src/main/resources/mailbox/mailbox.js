@@ -123,6 +123,7 @@ function show(mail) {
     ...fact('From', mail.from),
     ...fact('To', mail.to),
     ...fact('At', new Date(mail.at).toLocaleString()),
+    ...mail.attachments.flatMap((file, position) => fact('Attachment', link(mail, file, position))),
     ...Object.entries(mail.headers).flatMap(([name, value]) => fact(name, value)),
     ...Object.entries(mail.tags).flatMap(([name, value]) => fact(`${name} (tag)`, value)));
   showAs(mail.html ? form : 'text');
@@ -132,20 +133,54 @@ function fact(name, value) {
   const term = document.createElement('dt');
   term.textContent = name;
   const description = document.createElement('dd');
-  description.textContent = value;
+  description.append(value);
   return [term, description];
 }
 
-function showAs(chosen) {
+const addressOf = (mail, position) => `api/messages/${mail.id}/attachments/${position}`;
+
+function link(mail, file, position) {
+  const link = document.createElement('a');
+  link.href = addressOf(mail, position);
+  link.textContent = file.fileName;
+  return link;
+}
+
+// A browser does not know the addresses that begin with cid:, so they are replaced by data URIs.
+async function withPictures(mail) {
+  let html = mail.html;
+  for (const [position, file] of mail.attachments.entries()) {
+    const answer = file.contentId && await fetch(addressOf(mail, position)).catch(() => null);
+    if (answer?.ok) {
+      const uri = await dataUri(new Blob([await answer.blob()], { type: file.contentType }));
+      html = html.replaceAll(`cid:${file.contentId}`, () => uri);
+    }
+  }
+  return html;
+}
+
+function dataUri(blob) {
+  return new Promise((resolve) => {
+    const reader = new FileReader();
+    reader.addEventListener('load', () => resolve(reader.result));
+    reader.readAsDataURL(blob);
+  });
+}
+
+async function showAs(chosen) {
   for (const button of element('forms').querySelectorAll('button')) {
     button.setAttribute('aria-pressed', String(button.dataset.form === chosen));
     button.disabled = shown[button.dataset.form === 'text' ? 'text' : 'html'] === '';
   }
   element('html').hidden = chosen !== 'html';
   element('text').hidden = chosen === 'html';
-  element('html').srcdoc = chosen === 'html' ? `<base target="_blank">${shown.html}` : '';
   element('text').textContent =
     chosen === 'text' ? shown.text : chosen === 'source' ? shown.html : '';
+  const mail = shown;
+  const html = chosen === 'html' ? `<base target="_blank">${await withPictures(mail)}` : '';
+  if (mail === shown) {
+    element('html').srcdoc = html;
+  }
 }
 
 async function showFromAddress() {

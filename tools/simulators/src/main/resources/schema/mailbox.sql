@@ -8,3 +8,9 @@ create table if not exists email (
 );
 -- Searches read this instead of the documents.
 create index if not exists email_search on email (recipients, subject);
+create table if not exists attachment (
+    email_id text not null,
+    position integer not null,
+    content blob not null,
+    primary key (email_id, position)
+);

@@ -22,7 +22,13 @@ class Emails {
         this.json = json;
     }
 
+    /// The files come first, so that no email is listed without them.
     void add(ReceivedEmail email) {
+        for (int i = 0; i < email.attachments().size(); i++) {
+            database.sql("insert into attachment (email_id, position, content) values (?, ?, ?)")
+                    .params(email.id().toString(), i, email.attachments().get(i).content())
+                    .update();
+        }
         var number =
                 database.sql(
                                 """
@@ -40,9 +46,7 @@ class Emails {
                         .optional();
         // Deleting takes as long as storing, so up to 99 more emails are kept.
         if (number.isPresent() && number.get() % 100 == 0) {
-            database.sql("delete from email where number <= ?")
-                    .param(number.get() - EMAILS_MAX)
-                    .update();
+            deleteUpTo(number.get() - EMAILS_MAX);
         }
     }
 
@@ -79,8 +83,27 @@ class Emails {
                 .optional();
     }
 
+    /// @param position in the email's attachments, from 0
+    Optional<byte[]> readAttachment(String id, int position) {
+        return database.sql("select content from attachment where email_id = ? and position = ?")
+                .params(id, position)
+                .query((row, _) -> row.getBytes(1))
+                .optional();
+    }
+
     void clear() {
-        database.sql("delete from email").update();
+        deleteUpTo(Long.MAX_VALUE);
+    }
+
+    private void deleteUpTo(long number) {
+        database.sql(
+                        """
+                        delete from attachment
+                        where email_id in (select id from email where number <= ?)
+                        """)
+                .param(number)
+                .update();
+        database.sql("delete from email where number <= ?").param(number).update();
     }
 
     private ReceivedEmail emailOf(String document) {

@@ -1,10 +1,15 @@
 package com.winemall.simulators.ses;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.winemall.simulators.web.InvalidParameter;
 import com.winemall.simulators.web.Problems;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.springframework.http.ContentDisposition;
+import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
+import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -50,6 +55,21 @@ class MailboxController {
     @GetMapping("/{id}")
     ReceivedEmail one(@PathVariable String id) {
         return emails.read(id).orElseThrow(() -> Problems.notFound("There is no such email"));
+    }
+
+    /// The file is always a download, so that nothing in it can run under the mailbox's origin.
+    @GetMapping("/{id}/attachments/{position}")
+    ResponseEntity<byte[]> attachment(@PathVariable String id, @PathVariable int position) {
+        var content =
+                emails.readAttachment(id, position)
+                        .orElseThrow(() -> Problems.notFound("There is no such attachment"));
+        var name = one(id).attachments().get(position).fileName();
+        return ResponseEntity.ok()
+                .contentType(MediaType.APPLICATION_OCTET_STREAM)
+                .header(
+                        HttpHeaders.CONTENT_DISPOSITION,
+                        ContentDisposition.attachment().filename(name, UTF_8).build().toString())
+                .body(content);
     }
 
     @DeleteMapping

@@ -6,11 +6,14 @@ import jakarta.mail.MessagingException;
 import jakarta.mail.Multipart;
 import jakarta.mail.Part;
 import jakarta.mail.Session;
+import jakarta.mail.internet.ContentType;
 import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeMessage;
+import jakarta.mail.internet.MimePart;
 import jakarta.mail.internet.MimeUtility;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,7 +33,8 @@ record MimeEmail(
         String subject,
         String text,
         String html,
-        Map<String, String> headers) {
+        Map<String, String> headers,
+        List<Attachment> attachments) {
 
     private static final int DEPTH_MAX = 10;
 
@@ -58,7 +62,8 @@ record MimeEmail(
                     Objects.requireNonNullElse(message.getSubject(), ""),
                     first("text/plain", message, 0),
                     first("text/html", message, 0),
-                    headers(message));
+                    headers(message),
+                    attachments(message, 0));
         } catch (MessagingException | IOException e) {
             throw new BadRequest("The raw email cannot be read: " + e.getMessage());
         }
@@ -88,6 +93,27 @@ record MimeEmail(
             }
         }
         return "";
+    }
+
+    /// Returns the parts that have a file name.
+    private static List<Attachment> attachments(MimePart part, int depth)
+            throws MessagingException, IOException {
+        List<Attachment> found = new ArrayList<>();
+        if (part.getFileName() != null) {
+            found.add(
+                    new Attachment(
+                            part.getFileName(),
+                            new ContentType(part.getContentType()).getBaseType(),
+                            Objects.toString(part.getContentID(), "").replaceAll("[<>]", ""),
+                            part.getInputStream().readAllBytes()));
+        } else if (depth < DEPTH_MAX
+                && part.isMimeType("multipart/*")
+                && part.getContent() instanceof Multipart parts) {
+            for (int i = 0; i < parts.getCount(); i++) {
+                found.addAll(attachments((MimePart) parts.getBodyPart(i), depth + 1));
+            }
+        }
+        return found;
     }
 
     private static Map<String, String> headers(MimeMessage message)

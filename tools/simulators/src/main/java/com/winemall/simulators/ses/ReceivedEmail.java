@@ -1,6 +1,7 @@
 package com.winemall.simulators.ses;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
@@ -17,4 +18,11 @@ record ReceivedEmail(
         String html,
         Map<String, String> headers,
         Map<String, String> tags,
-        Instant at) {}
+        List<Attachment> attachments,
+        Instant at) {
+
+    /// Emails that an earlier version has stored have no list of attachments.
+    ReceivedEmail {
+        attachments = attachments == null ? List.of() : attachments;
+    }
+}

@@ -38,6 +38,7 @@ record SendEmailRequest(JsonNode body) {
                 content.html(),
                 content.headers(),
                 byName(body.path("EmailTags")),
+                content.attachments(),
                 at);
     }
 
@@ -54,14 +55,30 @@ record SendEmailRequest(JsonNode body) {
                 subject.asString(),
                 text.asString(""),
                 html.asString(""),
-                byName(simple.path("Headers")));
+                byName(simple.path("Headers")),
+                simple.path("Attachments").valueStream().map(SendEmailRequest::attachment).toList());
+    }
+
+    private static Attachment attachment(JsonNode file) {
+        if (!file.path("FileName").isString() || !file.path("RawContent").isString()) {
+            throw new BadRequest("An attachment needs FileName and RawContent");
+        }
+        return new Attachment(
+                file.path("FileName").asString(),
+                file.path("ContentType").asString("application/octet-stream"),
+                file.path("ContentId").asString(""),
+                bytes(file, "RawContent"));
     }
 
     private static MimeEmail raw(JsonNode raw) {
+        return MimeEmail.parse(bytes(raw, "Data"));
+    }
+
+    private static byte[] bytes(JsonNode holder, String field) {
         try {
-            return MimeEmail.parse(Base64.getDecoder().decode(raw.path("Data").asString("")));
+            return Base64.getDecoder().decode(holder.path(field).asString(""));
         } catch (IllegalArgumentException _) {
-            throw new BadRequest("Data is not base64");
+            throw new BadRequest(field + " is not base64");
         }
     }
 

@@ -76,6 +76,12 @@ class MimeEmailTest {
 
         assertThat(email.text()).isEqualTo("안녕");
         assertThat(email.html()).isEqualTo("<p style=\"color:red\">café au lait</p>");
+        assertThat(email.attachments())
+                .singleElement()
+                .satisfies(file -> {
+                    assertThat(file.fileName()).isEqualTo("a.txt");
+                    assertThat(file.content()).asString(UTF_8).isEqualTo("no text");
+                });
     }
 
     @Test

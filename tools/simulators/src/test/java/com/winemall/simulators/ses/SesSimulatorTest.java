@@ -88,6 +88,34 @@ class SesSimulatorTest {
     }
 
     @Test
+    void an_attachment_is_listed_without_its_content_and_can_be_downloaded() {
+        var email = email("kim@example.com", "Invoice 7", "Attached.", null);
+        email.at("/Content/Simple")
+                .asObject()
+                .putArray("Attachments")
+                .addObject()
+                .put("FileName", "7.txt")
+                .put("ContentType", "text/plain")
+                .put("RawContent", "Total: 90".getBytes(UTF_8));
+
+        var id = simulator.call("POST", OUTBOUND, email.toString()).body().path("MessageId");
+
+        assertThat(mails("").at("/0/attachments"))
+                .isEqualTo(
+                        JSON.readTree(
+                                """
+                                [{"fileName":"7.txt","contentType":"text/plain","contentId":""}]
+                                """));
+        var path = "/api/messages/" + id.asString() + "/attachments/";
+        var file = simulator.call("GET", path + 0);
+        assertThat(file.http().body()).isEqualTo("Total: 90");
+        assertThat(file.header("Content-Disposition")).startsWith("attachment").contains("7.txt");
+        assertThat(simulator.call("GET", path + 1).status()).isEqualTo(404);
+        simulator.call("DELETE", "/api/messages");
+        assertThat(simulator.call("GET", path + 0).status()).isEqualTo(404);
+    }
+
+    @Test
     void the_newest_mail_comes_first() {
         send("kim@example.com", "one", "-");
         send("kim@example.com", "two", "-");
