@@ -17,6 +17,12 @@
       <artifactId>audit</artifactId>
     </dependency>
     <dependency>
+      <!-- The starter's QrCode draws the payment codes with it. -->
+      <groupId>com.google.zxing</groupId>
+      <artifactId>core</artifactId>
+      <version>${zxing.version}</version>
+    </dependency>
+    <dependency>
       <groupId>com.samskivert</groupId>
       <artifactId>jmustache</artifactId>
     </dependency>

@@ -58,6 +58,12 @@
       <artifactId>commons-validator</artifactId>
     </dependency>
     <dependency>
+      <!-- The starter's QrCode draws the payment codes with it. -->
+      <groupId>com.google.zxing</groupId>
+      <artifactId>core</artifactId>
+      <version>${zxing.version}</version>
+    </dependency>
+    <dependency>
       <groupId>com.stripe</groupId>
       <artifactId>stripe-java</artifactId>
     </dependency>

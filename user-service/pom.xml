@@ -35,7 +35,7 @@
       <version>0.4.0</version>
     </dependency>
     <dependency>
-      <!-- QR codes. -->
+      <!-- The starter's QrCode draws the second factor's secret with it. -->
       <groupId>com.google.zxing</groupId>
       <artifactId>core</artifactId>
       <version>${zxing.version}</version>

@@ -365,8 +365,8 @@ groups:
     rules:
       - alert: MailsOld
         # Mails are sent within seconds, but 10,000 at once take twelve minutes at SES's 14 a second.
-        # Announcements, invitations and reminders of releases may be many more, and wait for all other mails.
-        expr: max by (kind) (winemall_mail_oldest_age_seconds{kind!~"ANNOUNCEMENT|ACCOUNT_INVITATION|RELEASE_REMINDER"}) > 600
+        # Announcements, invitations, invoices and reminders of releases may be many more, and wait for all other mails.
+        expr: max by (kind) (winemall_mail_oldest_age_seconds{kind!~"ANNOUNCEMENT|ACCOUNT_INVITATION|INVOICE_ISSUED|RELEASE_REMINDER"}) > 600
         for: 5m
         labels:
           severity: warning

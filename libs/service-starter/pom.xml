@@ -90,6 +90,13 @@
       <artifactId>spring-boot-starter-webmvc</artifactId>
     </dependency>
     <dependency>
+      <!-- For QrCode. -->
+      <groupId>com.google.zxing</groupId>
+      <artifactId>core</artifactId>
+      <version>${zxing.version}</version>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <!-- For GuardedClient. Unlike the JDK's client, it connects to the very addresses that were checked. -->
       <groupId>org.apache.httpcomponents.client5</groupId>
       <artifactId>httpclient5</artifactId>

@@ -2613,6 +2613,8 @@ export interface components {
         };
         OrderWays: {
             account?: components["schemas"]["BankAccount"];
+            qrCode?: components["schemas"]["PaymentQrCode"];
+            reference?: string;
             ways: components["schemas"]["OrderWay"][];
         };
         OrderWebhook: {
@@ -2886,6 +2888,11 @@ export interface components {
             number?: number;
             orderId?: string;
             outcome: string;
+        };
+        PaymentQrCode: {
+            /** Format: int64 */
+            amount: number;
+            image: string;
         };
         PaymentRequest: {
             method: "CARD";
@@ -3899,13 +3906,13 @@ export interface components {
             pausedUntil?: string;
             pending: number;
             previousSecretUntil?: string;
-            topics: ("ORDERS" | "PAYMENTS" | "REFUNDS" | "STOCK" | "SALES" | "CUSTOMERS")[];
+            topics: ("ORDERS" | "PAYMENTS" | "REFUNDS" | "STOCK" | "SALES" | "CUSTOMERS" | "INVOICES")[];
             url: string;
         };
         WebhookForm: {
             active: boolean;
             name: string;
-            topics: ("ORDERS" | "PAYMENTS" | "REFUNDS" | "STOCK" | "SALES" | "CUSTOMERS")[];
+            topics: ("ORDERS" | "PAYMENTS" | "REFUNDS" | "STOCK" | "SALES" | "CUSTOMERS" | "INVOICES")[];
             url: string;
         };
         WebhookSecret: {

@@ -6,7 +6,7 @@ import { text } from "../text";
 
 export type Webhook = Api["WebhookEndpoint"];
 
-const TOPICS = ["ORDERS", "PAYMENTS", "REFUNDS", "STOCK", "SALES", "CUSTOMERS"] as const;
+const TOPICS = ["ORDERS", "PAYMENTS", "REFUNDS", "INVOICES", "STOCK", "SALES", "CUSTOMERS"] as const;
 
 const words = text.webhooks;
 

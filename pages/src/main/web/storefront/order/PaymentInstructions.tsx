@@ -38,7 +38,9 @@ export function PaymentInstructions({ order, reload, problem }: Props) {
   const offer = useLoaded(apiPath("/api/orders/{id}/ways-to-pay", { id: order.id }));
   const stores = useLoaded(isTransfer ? undefined : apiPath("/api/stores", { all: true })).data;
   const store = stores?.find(({ id }) => id === order.fulfilment?.storeId);
-  const account = offer.data?.account;
+  const { account, reference, qrCode } = offer.data ?? {};
+  // The account and the code follow the order. At the first render, `reload` does nothing.
+  useEffect(() => void offer.reload(), [order.updatedAt, way, missing]);
   const [isChanging, setChanging] = useState(false);
   const isOver = useSecondsLeft(order.paymentDueAt) === 0;
   useEffect(() => void (isOver && reload()), [isOver]);
@@ -57,7 +59,7 @@ export function PaymentInstructions({ order, reload, problem }: Props) {
             <Fact name={text.bank} value={account.bank} />
             <Fact name={text.account} value={account.number} />
             <Fact name={text.holder} value={account.holder} />
-            <Fact name={text.reference} value={numberOf(order)} />
+            <Fact name={text.reference} value={reference ?? numberOf(order)} />
           </>
         )}
         {store && (
@@ -70,6 +72,12 @@ export function PaymentInstructions({ order, reload, problem }: Props) {
           </>
         )}
       </dl>
+      {isTransfer && qrCode?.amount === missing && (
+        <div class="row">
+          <img src={qrCode.image} alt={text.qrCode} width="180" height="180" />
+          <p class="soft">{text.scan}</p>
+        </div>
+      )}
       <p>{text.afterDeadline}</p>
       <Failure of={problem ?? offer.problem} />
       {/* The provider would charge the whole total, also after a part has been paid. */}

@@ -2,6 +2,7 @@ package com.winemall.notification;
 
 import com.winemall.contracts.Topics;
 import com.winemall.contracts.coupon.CouponEvent;
+import com.winemall.contracts.order.InvoiceIssued;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.SaleNotice;
 import com.winemall.contracts.outcome.OrderOutcome;
@@ -30,6 +31,7 @@ public class Neighbours {
     public static final TestTopic<OrderOutcome> OUTCOMES = TestTopic.open(Topics.ORDER_OUTCOMES);
     public static final TestTopic<OrderEvent> ORDERS = TestTopic.open(Topics.ORDER_EVENTS);
     public static final TestTopic<SaleNotice> QUEUES = TestTopic.open(Topics.ORDER_QUEUES);
+    public static final TestTopic<InvoiceIssued> INVOICES = TestTopic.open(Topics.ORDER_INVOICES);
     public static final TestTopic<CouponEvent> COUPONS = TestTopic.open(Topics.COUPON_EVENTS);
     public static final TestTopic<ProductEvent> PRODUCTS = TestTopic.open(Topics.PRODUCT_EVENTS);
 

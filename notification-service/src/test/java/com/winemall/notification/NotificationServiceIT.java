@@ -32,6 +32,8 @@ import com.winemall.contracts.Topics;
 import com.winemall.contracts.coupon.CouponEvent.CouponAssigned;
 import com.winemall.contracts.coupon.CouponEvent.CouponWaitlistLeft;
 import com.winemall.contracts.coupon.CouponEvent.CouponWaitlisted;
+import com.winemall.contracts.order.InvoiceIssued;
+import com.winemall.contracts.order.InvoiceKind;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.AddressChanged;
 import com.winemall.contracts.order.OrderEvent.OrderCancelRequested;
@@ -1293,6 +1295,39 @@ class NotificationServiceIT {
     }
 
     @Test
+    void the_reminder_of_a_transfer_has_the_amount_of_the_newest_request() {
+        var now = TestClock.now();
+        var due = now.plus(Duration.ofDays(3));
+        var way = PaymentMethod.TRANSFER;
+        ORDERS.send(
+                new PaymentMethodChosen(
+                        order, 3, customer, way, 170_000, due, null, null, null, null, now, null));
+        await().until(this::amountOfReminder, List.of(170_000L)::equals);
+
+        ORDERS.send(
+                new OrderEvent.PaymentRequestRevised(
+                        order, 6, customer, way, 20_000, due, null, null, now));
+        ORDERS.send(
+                new OrderEvent.PaymentRequestRevised(
+                        order, 4, customer, way, 90_000, due, null, null, now));
+
+        await().until(
+                        () ->
+                                jdbc.sql("select exists (select from mail where cause = ?)")
+                                        .param(order + "/4")
+                                        .query(Boolean.class)
+                                        .single());
+        assertThat(amountOfReminder()).containsExactly(20_000L);
+    }
+
+    private List<Long> amountOfReminder() {
+        return jdbc.sql("select (facts ->> 'amount')::bigint from mail where cause = ?")
+                .param(order.toString())
+                .query(Long.class)
+                .list();
+    }
+
+    @Test
     void a_mail_is_shown_as_it_was_sent_until_its_customer_leaves() {
         USERS.send(registered("Jane", "en"));
         OUTCOMES.send(completed(order));
@@ -1398,6 +1433,16 @@ class NotificationServiceIT {
                             Topics.ORDER_QUEUES.name(),
                             new WaitlistClosed(
                                     new SaleId(customer.value()), customer, 1, "Noon", DUE, null),
+                            Topics.ORDER_INVOICES.name(),
+                            new InvoiceIssued(
+                                    order.value(),
+                                    "1",
+                                    InvoiceKind.INVOICE,
+                                    order,
+                                    customer,
+                                    1,
+                                    null,
+                                    DUE),
                             Topics.PRODUCT_EVENTS.name(),
                             new StockDepleted(newProduct(), 1, "Barolo", DUE),
                             Topics.COUPON_EVENTS.name(),

@@ -13,6 +13,7 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /// Mails to a customer about placing an order, paying for it, and getting money back.
@@ -141,7 +142,13 @@ public sealed interface OrderMail extends MailContent.AboutOrder {
             @Nullable LocalizedText storeAddress,
             @Nullable LocalizedText storeHours,
             @Nullable List<Line> lines)
-            implements OrderMail {}
+            implements OrderMail, RequestToPay {
+
+        @Override
+        public boolean asksForTransfer() {
+            return byTransfer;
+        }
+    }
 
     /// Replaces all earlier requests to pay an order.
     ///
@@ -157,7 +164,12 @@ public sealed interface OrderMail extends MailContent.AboutOrder {
             @Nullable Instant paymentDueAt,
             @Nullable String code,
             @Nullable TransferAccount newAccount)
-            implements OrderMail {
+            implements OrderMail, RequestToPay {
+
+        @Override
+        public boolean asksForTransfer() {
+            return isByTransfer() && amount != null;
+        }
 
         public boolean isOnline() {
             return way == PaymentMethod.PROVIDER;
@@ -172,12 +184,24 @@ public sealed interface OrderMail extends MailContent.AboutOrder {
         }
     }
 
-    /// It names neither the amount nor the store, because they can change while the reminder waits.
+    /// It does not name the store, because that can change while the reminder waits.
     ///
     /// @param code absent for a transfer
+    /// @param amount what is left to transfer, which `OrderReminders` keeps up to date; absent for
+    ///   a payment at pick-up, and in mails that version 1.0.0 has stored
     record OfflinePaymentReminder(
-            OrderId orderId, boolean byTransfer, Instant paymentDueAt, @Nullable String code)
-            implements OrderMail {}
+            OrderId orderId,
+            boolean byTransfer,
+            Instant paymentDueAt,
+            @Nullable String code,
+            @Nullable Amount amount)
+            implements OrderMail, RequestToPay {
+
+        @Override
+        public boolean asksForTransfer() {
+            return byTransfer;
+        }
+    }
 
     /// Staff have received an unexpected amount, given money back, or withdrawn an entry.
     ///
@@ -266,5 +290,19 @@ public sealed interface OrderMail extends MailContent.AboutOrder {
             @Nullable Amount deduction,
             @Nullable Amount delivery,
             List<Line> bought)
+            implements OrderMail {}
+
+    /// Brings an invoice or a credit note.
+    ///
+    /// @param corrects the number of the invoice that this document corrects or replaces
+    /// @param attachedInvoice the document's id. `MailClaims` leaves it out for an unconfirmed
+    ///   address, and the mail then has no attachment
+    record InvoiceIssued(
+            OrderId orderId,
+            String number,
+            boolean creditNote,
+            Amount total,
+            @Nullable String corrects,
+            @Nullable UUID attachedInvoice)
             implements OrderMail {}
 }

@@ -12,7 +12,8 @@ public enum MailPriority {
     RELEASE_REMINDER(1),
     /// The customer's address is not known to be confirmed. Such accounts cost nothing to make.
     UNCONFIRMED(2),
-    /// Announcements, the invitations to a group, and the mails that all entrants of a ballot get.
+    /// Announcements, invoices, the invitations to a group, and the mails that all entrants of a
+    /// ballot get.
     ANNOUNCEMENT(3),
     /// The customer has had [#SHARE_PER_HOUR] mails within the last hour.
     BEYOND_SHARE(4);
@@ -32,6 +33,7 @@ public enum MailPriority {
 
     static MailPriority of(MailKind kind) {
         if (kind == MailKind.ANNOUNCEMENT
+                || kind == MailKind.INVOICE_ISSUED
                 || kind == MailKind.ACCOUNT_INVITATION
                 || kind == MailKind.BALLOT_ENTERED
                 || kind == MailKind.BALLOT_ENTRY_WITHDRAWN

@@ -30,10 +30,6 @@ public class MailRetention implements RetentionPolicyProvider {
                           #- '{contract,deliveryAddress}')::json
             """;
 
-    /// The SQL expression for the `facts` of a mail without the delivery address.
-    public static final String WITHOUT_ADDRESS =
-            "(facts::jsonb - 'deliveryAddress' #- '{contract,deliveryAddress}')::json";
-
     private static final String[] ABOUT_ORDERS =
             Arrays.stream(MailKind.values())
                     .filter(MailKind::isAboutOrder)

@@ -4,9 +4,11 @@ import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.order.OrderEvent.OrderReady;
 import com.winemall.contracts.order.OrderEvent.PaymentExtended;
 import com.winemall.contracts.order.OrderEvent.PaymentPageOpened;
+import com.winemall.contracts.order.OrderEvent.PaymentRequestRevised;
 import com.winemall.contracts.order.OrderEvent.StoreMoved;
 import com.winemall.notification.content.MailKind;
 import com.winemall.starter.jobs.RetentionPolicy;
@@ -180,6 +182,26 @@ public class OrderReminders implements RetentionPolicyProvider {
                 .param("store", JsonMapper.shared().writeValueAsString(store))
                 .param("cause", cause)
                 .param("version", moved.version())
+                .update();
+    }
+
+    /// Puts what is left to pay into the reminder of a transfer, if that is older and not sent yet.
+    public void reviseAmount(PaymentRequestRevised request) {
+        if (request.way() != PaymentMethod.TRANSFER || request.amount() == 0) {
+            return;
+        }
+        jdbc.sql(
+                        """
+                        update mail
+                        set facts = jsonb_set(facts::jsonb, '{amount}', to_jsonb(:amount::bigint))::json,
+                            told_version = :version
+                        where cause = :order and kind = 'DIRECT_PAYMENT_REMINDER'
+                          and told_version < :version
+                          and status in ('WAITING_FOR_ADDRESS', 'PENDING', 'SENDING')
+                        """)
+                .param("amount", request.amount())
+                .param("order", request.orderId().toString())
+                .param("version", request.version())
                 .update();
     }
 

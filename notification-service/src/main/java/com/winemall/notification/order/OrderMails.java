@@ -158,11 +158,13 @@ final class OrderMails {
     }
 
     static MailContent reminderOf(OrderEvent.PaymentMethodChosen choice) {
+        boolean byTransfer = choice.way() == PaymentMethod.TRANSFER;
         return new OrderMail.OfflinePaymentReminder(
                 choice.orderId(),
-                choice.way() == PaymentMethod.TRANSFER,
+                byTransfer,
                 choice.paymentDueAt(),
-                choice.code());
+                choice.code(),
+                byTransfer ? new Amount(choice.amount()) : null);
     }
 
     private static MailContent instructions(OrderEvent.PaymentMethodChosen choice) {

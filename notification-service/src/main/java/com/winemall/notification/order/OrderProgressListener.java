@@ -96,6 +96,7 @@ class OrderProgressListener extends MailListener<OrderEvent> {
         only(OrderEvent.StoreMoved.class, events)
                 .forEach(it -> reminders.moveReminder(OrderMailCauses.pickupCauseOf(it), it));
         replaceReminders(only(OrderEvent.PaymentMethodChosen.class, events));
+        only(OrderEvent.PaymentRequestRevised.class, events).forEach(reminders::reviseAmount);
         reminders.postponeRequestsToPay(only(OrderEvent.PaymentPageOpened.class, events));
         reminders.extendPayments(only(OrderEvent.PaymentExtended.class, events));
         reminders.extendPickups(

@@ -4,8 +4,10 @@ import com.winemall.notification.content.MailKind;
 import com.winemall.notification.mail.MailId;
 import java.net.URI;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A rendered mail.
@@ -22,9 +24,20 @@ public record Email(
         String text,
         String html,
         @Nullable URI unsubscribe,
-        @Nullable String textForStaff) {
+        @Nullable String textForStaff,
+        List<Attachment> attachments) {
 
     private static final int REASON_LENGTH_MAX = 500;
+
+    public Email {
+        attachments = List.copyOf(attachments);
+    }
+
+    /// Returns this mail with further attachments.
+    public Email with(List<Attachment> files) {
+        var all = Stream.concat(attachments.stream(), files.stream()).toList();
+        return new Email(mail, kind, to, subject, text, html, unsubscribe, textForStaff, all);
+    }
 
     /// Returns the headers that every provider has to add. The mail's id is the same in both copies
     /// of a mail that an operator sent again. The two headers of RFC 8058 let a mail program

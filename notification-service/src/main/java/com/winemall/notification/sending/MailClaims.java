@@ -8,7 +8,6 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.notification.content.MailKind;
 import com.winemall.notification.mail.MailId;
 import com.winemall.notification.mail.MailPriority;
-import com.winemall.notification.mail.MailRetention;
 import com.winemall.notification.mail.MailSettings;
 import com.winemall.notification.mail.MailStatus;
 import com.winemall.notification.mail.Mails;
@@ -41,6 +40,13 @@ class MailClaims implements RetentionPolicyProvider {
     /// Claims are made every 250 ms (see [MailSender]). Slots are assigned far enough ahead to last
     /// until the next claim.
     private static final Duration SLOTS_AHEAD = Duration.ofMillis(500);
+
+    /// The SQL expression for the `facts` of a mail to an unconfirmed address.
+    private static final String WITHOUT_CUSTOMERS_WORDS =
+            """
+            (facts::jsonb - 'deliveryAddress' - 'attachedInvoice'
+                          #- '{contract,deliveryAddress}')::json
+            """;
 
     private static final String SKIP_LOCKED = "skip locked";
     private static final String WAIT_IF_LOCKED = "";
@@ -113,7 +119,7 @@ class MailClaims implements RetentionPolicyProvider {
     /// the other, and see each other's claims.
     ///
     /// An unconfirmed address may be a stranger's, so its mails leave out what the customer has
-    /// typed: the name and the delivery address.
+    /// typed: the name, the delivery address, and an invoice, which has both.
     ///
     /// The first condition on `due_at` follows from the second, which cannot limit an index scan.
     private List<ClaimedMail> claimDue(int max, Duration untilNext) {
@@ -181,7 +187,7 @@ class MailClaims implements RetentionPolicyProvider {
                                 .formatted(
                                         OutdatedMails.LATER_OUTDATES_EARLIER,
                                         MailPriority.RANKS,
-                                        MailRetention.WITHOUT_ADDRESS,
+                                        WITHOUT_CUSTOMERS_WORDS,
                                         OrderReminders.isSettled("m", "m.sent_count"),
                                         OutdatedMails.CHECKED_KINDS,
                                         OutdatedMails.WAITING_KINDS))

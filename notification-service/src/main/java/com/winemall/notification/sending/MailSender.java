@@ -41,6 +41,7 @@ class MailSender extends LeasedJob<ClaimedMail> {
 
     private final MailClaims mails;
     private final EmailWriter writer;
+    private final StoredFiles files;
     private final EmailGateway gateway;
     private final Bounces bounces;
     private final GroupCommit<ClaimedMail, Boolean> starts;
@@ -52,6 +53,7 @@ class MailSender extends LeasedJob<ClaimedMail> {
     MailSender(
             MailClaims mails,
             EmailWriter writer,
+            StoredFiles files,
             EmailGateway gateway,
             Bounces bounces,
             GroupCommit<ClaimedMail, Boolean> starts,
@@ -63,6 +65,7 @@ class MailSender extends LeasedJob<ClaimedMail> {
         super("mails", CALLS_MAX, settings.lease(), clock);
         this.mails = mails;
         this.writer = writer;
+        this.files = files;
         this.gateway = gateway;
         this.bounces = bounces;
         this.starts = starts;
@@ -107,7 +110,17 @@ class MailSender extends LeasedJob<ClaimedMail> {
         var email = render(mail);
         if (email == null) {
             finish(mail, null, new SendResult.Failed("could not be rendered"));
-        } else if (starts.commit(mail) || mails.startSendingAlone(mail)) {
+            return;
+        }
+        try {
+            send(mail, email.with(files.of(mail)));
+        } catch (StoredFiles.Unavailable e) {
+            finish(mail, email, new SendResult.Postponed(String.valueOf(e.getMessage())));
+        }
+    }
+
+    private void send(ClaimedMail mail, Email email) {
+        if (starts.commit(mail) || mails.startSendingAlone(mail)) {
             finish(mail, email, metrics.timed(() -> gateway.send(email)));
         } else {
             logged(mail, Level.WARN)

@@ -11,7 +11,6 @@ import com.winemall.notification.provider.Email;
 import com.winemall.notification.sending.ClaimedMail;
 import com.winemall.notification.sending.EmailWriter;
 import com.winemall.settings.AdultsOnly;
-import com.winemall.settings.BankAccount;
 import com.winemall.settings.ConsumerLaw;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.Merchant;
@@ -20,6 +19,7 @@ import com.winemall.settings.ShopSettings;
 import com.winemall.settings.ShopUrl;
 import java.net.URI;
 import java.text.Normalizer;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -80,7 +80,7 @@ class MustacheEmailWriter implements EmailWriter, MailTexts {
         MailContent content = json.readValue(mail.content(), mail.kind().contentType());
         var unsubscribe = unsubscribeLink(mail, content);
         var name = mail.kind() == MailKind.ANNOUNCEMENT_TEST ? ANY_NAME : recipient.name();
-        var context = context(name, recipient.address(), unsubscribe, claimLink(mail));
+        var context = context(content, name, recipient.address(), unsubscribe, claimLink(mail));
         var rendered = render(mail.kind(), recipient.language(), content, context);
         return new Email(
                 mail.id(),
@@ -92,24 +92,22 @@ class MustacheEmailWriter implements EmailWriter, MailTexts {
                 unsubscribe,
                 mail.kind().isAboutOrder()
                         ? read(mail.kind(), mail.content(), name, recipient.language())
-                        : null);
+                        : null,
+                context.transfer() == null ? List.of() : context.transfer().attachments());
     }
 
     @Override
     public String read(MailKind kind, String content, @Nullable String name, Language language) {
-        var masked = (ObjectNode) json.readTree(content);
-        SECRETS.stream().filter(masked::hasNonNull).forEach(secret -> masked.put(secret, MASK));
-        return render(
-                        kind,
-                        language,
-                        json.treeToValue(masked, kind.contentType()),
-                        context(name, null, null, null))
-                .text();
+        var tree = (ObjectNode) json.readTree(content);
+        SECRETS.stream().filter(tree::hasNonNull).forEach(secret -> tree.put(secret, MASK));
+        MailContent masked = json.treeToValue(tree, kind.contentType());
+        return render(kind, language, masked, context(masked, name, null, null, null)).text();
     }
 
     @Override
     public MailPreview preview(MailContent content, Language language) {
-        return render(content.kind(), language, content, context(ANY_NAME, null, null, null));
+        var context = context(content, ANY_NAME, null, null, null);
+        return render(content.kind(), language, content, context);
     }
 
     private MailPreview render(
@@ -140,6 +138,7 @@ class MustacheEmailWriter implements EmailWriter, MailTexts {
     }
 
     private Context context(
+            MailContent content,
             @Nullable String name,
             @Nullable String sentTo,
             @Nullable URI unsubscribe,
@@ -154,7 +153,7 @@ class MustacheEmailWriter implements EmailWriter, MailTexts {
                 now.look().palette().light(),
                 now.merchant(),
                 now.law(),
-                now.paymentMethods().account(),
+                Transfer.askedBy(content, now),
                 now.paymentMethods().offers(PaymentMethod.AT_PICKUP)
                         || now.paymentMethods().offers(PaymentMethod.TRANSFER),
                 now.age().adultCheck() != AdultsOnly.ACCESS,
@@ -174,6 +173,7 @@ class MustacheEmailWriter implements EmailWriter, MailTexts {
     /// @param shopName a Korean particle depends on the last letter of the word before it, so only
     ///   `의`, `에` and `에서`, which have one form, may follow this name
     /// @param logo its path; null if the shop has none
+    /// @param transfer null unless the mail asks for one
     /// @param claim where to claim an imported account; the layout shows it
     /// @param showsWines false if only adults may see the wines. A mail program cannot log in, so
     ///   it could not load their pictures
@@ -186,7 +186,7 @@ class MustacheEmailWriter implements EmailWriter, MailTexts {
             Palette.Shades colours,
             Merchant merchant,
             ConsumerLaw law,
-            @Nullable BankAccount bankAccount,
+            @Nullable Transfer transfer,
             boolean offersOfflinePayment,
             boolean showsWines,
             @Nullable URI unsubscribe,

@@ -65,6 +65,12 @@ public class WebhookDescriptions implements OpenApiCustomizer {
                 "An account was deleted");
         add(
                 document,
+                "Invoice",
+                WebhookTopic.INVOICES,
+                WebhookEvent.AboutInvoice.class,
+                "An invoice or a credit note was issued");
+        add(
+                document,
                 "Test",
                 null,
                 WebhookEvent.AboutTest.class,

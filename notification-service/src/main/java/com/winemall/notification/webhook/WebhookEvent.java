@@ -1,6 +1,7 @@
 package com.winemall.notification.webhook;
 
 import com.winemall.contracts.CancelReason;
+import com.winemall.contracts.order.InvoiceKind;
 import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,17 @@ record WebhookEvent(UUID id, WebhookType type, Instant at, Record subject) {
 
     /// @param amount in the minor unit of the shop's currency
     record AboutMoney(UUID orderId, String orderNumber, long amount) {}
+
+    /// @param amount with VAT, in the minor unit; it is positive for a credit note, too
+    /// @param corrects the number of the invoice that this document corrects or replaces
+    record AboutInvoice(
+            UUID invoiceId,
+            String number,
+            InvoiceKind kind,
+            UUID orderId,
+            String orderNumber,
+            long amount,
+            @Nullable String corrects) {}
 
     record AboutCustomer(UUID customerId) {}
 

@@ -11,5 +11,5 @@ import java.util.List;
 record WebhookForm(
         @NotBlank @Size(max = 60) String name,
         @NotBlank @Size(max = 2000) String url,
-        @NotNull @Size(min = 1, max = 6) List<@NotNull WebhookTopic> topics,
+        @NotNull @Size(min = 1, max = 7) List<@NotNull WebhookTopic> topics,
         boolean active) {}

@@ -7,5 +7,6 @@ enum WebhookTopic {
     REFUNDS,
     STOCK,
     SALES,
-    CUSTOMERS
+    CUSTOMERS,
+    INVOICES
 }

@@ -21,6 +21,7 @@ enum WebhookType {
     STOCK_CHANGED(WebhookTopic.STOCK),
     SALE_CHANGED(WebhookTopic.SALES),
     CUSTOMER_DELETED(WebhookTopic.CUSTOMERS),
+    INVOICE_ISSUED(WebhookTopic.INVOICES),
     WEBHOOK_TEST(null);
 
     /// Absent for the test, which each endpoint can get.

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,12 @@ public final class LookupServer {
 
     public final Map<SaleId, SaleLookup> sales = new ConcurrentHashMap<>();
     public final Map<ProductId, WineLookup> wines = new ConcurrentHashMap<>();
+
+    /// The PDFs of invoices by their ids.
+    public final Map<UUID, byte[]> invoices = new ConcurrentHashMap<>();
+
+    /// Each request for a PDF waits until this has completed.
+    public volatile CompletableFuture<Void> invoicesAnswer = CompletableFuture.completedFuture(null);
 
     /// Each runs once, after its sale has been read and before the answer is sent.
     public final Map<SaleId, Runnable> duringLookup = new ConcurrentHashMap<>();
@@ -57,6 +64,7 @@ public final class LookupServer {
                                         .filter(sale -> sale.release() && !sale.over())
                                         .toList()));
         server.createContext("/others/lookups/administrators", it -> answer(it, administrators));
+        server.createContext("/lookups/invoices/", this::answerInvoice);
         server.createContext("/lookups/sales/", this::answerSale);
         server.createContext(
                 "/others/lookups/wines/", it -> answer(it, wines.get(new ProductId(idIn(it)))));
@@ -105,6 +113,12 @@ public final class LookupServer {
         answer(exchange, sale);
     }
 
+    private void answerInvoice(HttpExchange exchange) throws IOException {
+        invoicesAnswer.join();
+        var id = exchange.getRequestURI().getPath().split("/", -1)[3];
+        answer(exchange, invoices.get(UUID.fromString(id)));
+    }
+
     private void answer(HttpExchange exchange, @Nullable Object found) throws IOException {
         try (exchange) {
             var key = exchange.getRequestHeaders().getFirst(ServiceKeys.HEADER);
@@ -112,8 +126,10 @@ public final class LookupServer {
                 exchange.sendResponseHeaders(401, -1);
                 return;
             }
-            var body = JsonMapper.shared().writeValueAsBytes(found);
-            exchange.getResponseHeaders().set("Content-Type", "application/json");
+            var body =
+                    found instanceof byte[] pdf ? pdf : JsonMapper.shared().writeValueAsBytes(found);
+            var type = found instanceof byte[] ? "application/pdf" : "application/json";
+            exchange.getResponseHeaders().set("Content-Type", type);
             exchange.sendResponseHeaders(isDown ? 503 : found == null ? 404 : 200, body.length);
             exchange.getResponseBody().write(body);
         }

@@ -50,6 +50,7 @@ final class TestSender implements AutoCloseable {
                 new MailSender(
                         mails,
                         writer,
+                        _ -> List.of(),
                         gateway,
                         (_, address, _) -> bounced.add(address),
                         starts,

@@ -47,7 +47,7 @@ class OfflinePaymentMailsTest {
         var instructions =
                 new OrderMail.PaymentInstructions(
                         ORDER, true, TOTAL, DUE, null, null, null, null, null);
-        var reminder = new OrderMail.OfflinePaymentReminder(ORDER, true, DUE, null);
+        var reminder = new OrderMail.OfflinePaymentReminder(ORDER, true, DUE, null, null);
 
         for (var language : Languages.all()) {
             assertThat(WRITER.preview(instructions, language).text())

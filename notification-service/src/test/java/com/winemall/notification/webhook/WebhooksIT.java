@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import com.github.f4b6a3.uuid.UuidCreator;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.order.InvoiceIssued;
+import com.winemall.contracts.order.InvoiceKind;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
 import com.winemall.notification.mail.MailDatabase;
@@ -99,6 +101,41 @@ class WebhooksIT {
                 .singleElement()
                 .matches(it -> it.isSignedWith(secret.value(), clock));
         assertThat(secret.value()).matches("whsec_[A-Za-z0-9+/]{64}");
+    }
+
+    @Test
+    void a_credit_note_is_told_once_with_the_invoice_that_it_corrects() {
+        var subscriber = add("/", WebhookTopic.INVOICES);
+        var other = add("/", WebhookTopic.REFUNDS);
+        var order = new OrderId(UuidCreator.getTimeOrderedEpoch());
+        var note =
+                new InvoiceIssued(
+                        UUID.randomUUID(),
+                        "2026-8",
+                        InvoiceKind.CREDIT_NOTE,
+                        order,
+                        new CustomerId(UUID.randomUUID()),
+                        4_500,
+                        "2026-7",
+                        clock.instant());
+        var invoices = new InvoiceWebhooks(deliveries);
+
+        invoices.store(List.of(note));
+        invoices.store(List.of(note));
+
+        assertThat(count(other, null)).isZero();
+        assertThat(deliveries.due(subscriber, 9))
+                .extracting(it -> JsonMapper.shared().readTree(it.body()))
+                .containsExactly(
+                        JsonMapper.shared()
+                                .readTree(
+                                        """
+                                        {"type":"invoice.issued","timestamp":"2026-03-05T05:00:00Z",
+                                         "data":{"invoiceId":"%s","number":"2026-8","kind":"CREDIT_NOTE",
+                                                 "orderId":"%s","orderNumber":"%s","amount":4500,
+                                                 "corrects":"2026-7"}}
+                                        """
+                                                .formatted(note.invoiceId(), order, order.number())));
     }
 
     @Test

@@ -1,8 +1,7 @@
 package com.winemall.order.settings;
 
-import com.winemall.contracts.Alphanumerics;
+import com.winemall.settings.BankAccount;
 import com.winemall.settings.CurrentSettings;
-import java.util.Locale;
 import org.apache.commons.validator.routines.IBANValidator;
 import org.apache.commons.validator.routines.checkdigit.IBANCheckDigit;
 import org.slf4j.Logger;
@@ -26,7 +25,7 @@ class AccountNumbers {
     /// Returns whether the number begins like an IBAN (ISO 13616), with two letters and two digits,
     /// but is none. Domestic numbers, such as those of Korea, have no common check.
     static boolean isWrongIban(String number) {
-        var plain = Alphanumerics.of(number).toUpperCase(Locale.ROOT).replaceFirst("^IBAN", "");
+        var plain = BankAccount.electronic(number);
         if (!plain.matches("[A-Z]{2}\\d{2}.*")) {
             return false;
         }

@@ -8,7 +8,10 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.TransferReference;
 import com.winemall.shop.Order;
+import com.winemall.starter.web.pictures.QrCode;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
@@ -78,6 +81,47 @@ class OfflinePaymentPagesIT extends ShoppingTest {
                         });
         page.getByText("Pay another way").click();
         assertThat(button("Pay 450,000 won")).isVisible();
+    }
+
+    /// The tests' shop sells in won, so the browser adds what a shop in euros would answer.
+    @Test
+    void the_payment_qr_code_follows_the_amount_that_is_left() {
+        var order = unpaid("TRANSFER");
+        page.route(
+                "**/ways-to-pay",
+                route ->
+                        changeAnswer(
+                                route,
+                                ways -> {
+                                    long left = order.read().at("/directPayment/missing").asLong();
+                                    ways.put("reference", "RF17 7F50 D1A6")
+                                            .putObject("qrCode")
+                                            .put("image", QrCode.of("EUR" + left).dataUri())
+                                            .put("amount", left);
+                                }));
+        logIn(order.customer().login());
+        openAndConnect(pageOf(order));
+        var code = page.getByAltText("Payment QR code");
+        assertThat(code).hasAttribute("src", QrCode.of("EUR450000").dataUri());
+        assertThat(page.locator(".status-panel dd").last()).hasText("RF17 7F50 D1A6");
+
+        record(order, "RECEIVED", 400_000);
+
+        assertThat(code).hasAttribute("src", QrCode.of("EUR50000").dataUri());
+    }
+
+    @Test
+    void staff_find_an_order_by_the_reference_on_a_statement() {
+        var order = unpaid("TRANSFER");
+        var id = new OrderId(UUID.fromString(order.read().get("id").asString()));
+        openAs("CELLAR", "/console/transfers");
+
+        var search = page.getByRole(AriaRole.SEARCHBOX).last();
+        search.fill("M. Martin " + TransferReference.of(id).electronic());
+        search.press("Enter");
+
+        page.waitForURL(Pattern.compile("q=M"));
+        assertThat(row(numberOf(order))).isVisible();
     }
 
     @Test

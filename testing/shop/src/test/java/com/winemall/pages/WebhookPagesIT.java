@@ -54,7 +54,8 @@ class WebhookPagesIT extends ConsoleTest {
         var path = link(name).getAttribute("href").replace("/console/", "/api/");
         merchant.afterTest(() -> merchant.login().delete(path).expect(204));
         assertThat(merchant.read(path).get("topics").valueStream().map(JsonNode::asString))
-                .containsExactlyInAnyOrder("ORDERS", "PAYMENTS", "REFUNDS", "SALES", "CUSTOMERS");
+                .containsExactlyInAnyOrder(
+                        "ORDERS", "PAYMENTS", "REFUNDS", "INVOICES", "SALES", "CUSTOMERS");
 
         merchant.post(path + "/tests", Map.of());
         eventually()

@@ -9,6 +9,7 @@ import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.SecurityLog;
 import com.winemall.starter.web.StepUpRequired;
+import com.winemall.starter.web.pictures.QrCode;
 import com.winemall.tokens.Revocation;
 import com.winemall.user.member.AccountDeleted;
 import com.winemall.user.member.Members;
@@ -95,7 +96,7 @@ class SecondFactorController {
         var member = passwords.verify(caller, body.password(), request).member();
         var secret = factors.enrol(member);
         var uri = Totp.uri(settings.get().look().name(), member.email(), secret);
-        return new Enrolment(Totp.base32(secret), uri, QrCode.of(uri));
+        return new Enrolment(Totp.base32(secret), uri, QrCode.of(uri).dataUri());
     }
 
     @Operation(

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.zxing.ChecksumException;
 import com.google.zxing.FormatException;
 import com.google.zxing.qrcode.decoder.Decoder;
+import com.winemall.starter.web.pictures.QrCode;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.regex.Pattern;
@@ -43,7 +44,7 @@ class TotpTest {
                         "otpauth://totp/Cave%20L%C3%A9on:anna%2B1%40example.test"
                                 + "?secret=GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ&issuer=Cave%20L%C3%A9on");
         assertThat(Totp.base32(new byte[20])).isEqualTo("A".repeat(32));
-        assertThat(read(QrCode.of(uri))).isEqualTo(uri);
+        assertThat(read(QrCode.of(uri).dataUri())).isEqualTo(uri);
     }
 
     private static String read(String image) throws FormatException, ChecksumException {

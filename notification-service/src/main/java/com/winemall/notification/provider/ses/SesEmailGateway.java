@@ -8,8 +8,12 @@ import com.winemall.notification.provider.SendResult;
 import com.winemall.settings.CurrentSettings;
 import java.util.List;
 import java.util.stream.Stream;
+import software.amazon.awssdk.core.SdkBytes;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.sesv2.SesV2Client;
+import software.amazon.awssdk.services.sesv2.model.Attachment;
+import software.amazon.awssdk.services.sesv2.model.AttachmentContentDisposition;
+import software.amazon.awssdk.services.sesv2.model.AttachmentContentTransferEncoding;
 import software.amazon.awssdk.services.sesv2.model.BadRequestException;
 import software.amazon.awssdk.services.sesv2.model.Body;
 import software.amazon.awssdk.services.sesv2.model.Content;
@@ -66,16 +70,36 @@ class SesEmailGateway implements EmailGateway {
                 Message.builder()
                         .subject(utf8(email.subject()))
                         .body(body)
-                        .headers(headers(email))
-                        .build();
+                        .headers(headers(email));
+        if (!email.attachments().isEmpty()) {
+            message.attachments(attachments(email));
+        }
         return SendEmailRequest.builder()
                 .fromEmailAddress(from.withName().toString())
                 .replyToAddresses(Stream.ofNullable(shop.get().merchant().email()).toList())
                 .destination(Destination.builder().toAddresses(email.to()).build())
-                .content(EmailContent.builder().simple(message).build())
+                .content(EmailContent.builder().simple(message.build()).build())
                 .emailTags(tag("mail-id", mailId), tag("kind", email.kind().name()))
                 .configurationSetName(settings.configurationSet())
                 .build();
+    }
+
+    /// SES would otherwise put the bytes into the mail as 7-bit text, which destroys a PDF.
+    private static List<Attachment> attachments(Email email) {
+        return email.attachments().stream()
+                .map(it ->
+                        Attachment.builder()
+                                .fileName(it.fileName())
+                                .contentType(it.contentType())
+                                .rawContent(SdkBytes.fromByteArray(it.content()))
+                                .contentTransferEncoding(AttachmentContentTransferEncoding.BASE64)
+                                .contentDisposition(
+                                        it.isInline()
+                                                ? AttachmentContentDisposition.INLINE
+                                                : AttachmentContentDisposition.ATTACHMENT)
+                                .contentId(it.contentId())
+                                .build())
+                .toList();
     }
 
     private static List<MessageHeader> headers(Email email) {

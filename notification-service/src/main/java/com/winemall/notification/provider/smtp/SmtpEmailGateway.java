@@ -1,8 +1,10 @@
 package com.winemall.notification.provider.smtp;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.partitioningBy;
 
 import com.winemall.notification.mail.MailSettings;
+import com.winemall.notification.provider.Attachment;
 import com.winemall.notification.provider.Email;
 import com.winemall.notification.provider.EmailGateway;
 import com.winemall.notification.provider.FromAddress;
@@ -11,13 +13,17 @@ import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.InvalidSetting;
 import com.winemall.settings.Providers;
 import com.winemall.starter.IdGenerator;
+import jakarta.activation.DataHandler;
 import jakarta.mail.Message;
 import jakarta.mail.MessagingException;
+import jakarta.mail.Part;
 import jakarta.mail.internet.AddressException;
 import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeBodyPart;
 import jakarta.mail.internet.MimeMultipart;
+import jakarta.mail.util.ByteArrayDataSource;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -140,9 +146,40 @@ class SmtpEmailGateway implements EmailGateway {
         for (var header : email.headers().entrySet()) {
             message.setHeader(header.getKey(), header.getValue());
         }
-        message.setContent(
+        var byInline = email.attachments().stream().collect(partitioningBy(Attachment::isInline));
+        var texts =
                 new MimeMultipart(
-                        "alternative", part(email.text(), "plain"), part(email.html(), "html")));
+                        "alternative", part(email.text(), "plain"), part(email.html(), "html"));
+        var shown = joined("related", texts, byInline.getOrDefault(true, List.of()));
+        message.setContent(joined("mixed", shown, byInline.getOrDefault(false, List.of())));
+    }
+
+    /// Returns the body alone if there are no files.
+    private static MimeMultipart joined(String subtype, MimeMultipart body, List<Attachment> files)
+            throws MessagingException {
+        if (files.isEmpty()) {
+            return body;
+        }
+        var first = new MimeBodyPart();
+        first.setContent(body);
+        var all = new MimeMultipart(subtype, first);
+        for (var file : files) {
+            all.addBodyPart(part(file));
+        }
+        return all;
+    }
+
+    private static MimeBodyPart part(Attachment file) throws MessagingException {
+        var part = new MimeBodyPart();
+        part.setDataHandler(
+                new DataHandler(new ByteArrayDataSource(file.content(), file.contentType())));
+        part.setHeader("Content-Transfer-Encoding", "base64");
+        part.setDisposition(file.isInline() ? Part.INLINE : Part.ATTACHMENT);
+        part.setFileName(file.fileName());
+        if (file.isInline()) {
+            part.setContentID("<" + file.contentId() + ">");
+        }
+        return part;
     }
 
     private static MimeBodyPart part(String text, String subtype) throws MessagingException {

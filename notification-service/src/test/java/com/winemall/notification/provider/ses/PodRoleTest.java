@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
@@ -40,7 +41,8 @@ class PodRoleTest {
                     "text",
                     "html",
                     null,
-                    null);
+                    null,
+                    List.of());
 
     private final SesServer ses = new SesServer();
     private final ScriptedServer sts = new ScriptedServer();

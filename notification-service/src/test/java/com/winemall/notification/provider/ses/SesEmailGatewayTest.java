@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.winemall.notification.content.MailKind;
 import com.winemall.notification.mail.MailId;
 import com.winemall.notification.mail.TestSettings;
+import com.winemall.notification.provider.Attachment;
 import com.winemall.notification.provider.Email;
 import com.winemall.notification.provider.SendResult;
 import com.winemall.notification.provider.ses.SesServer.Answer;
 import com.winemall.settings.Providers;
 import java.net.URI;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
@@ -21,6 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.mock.env.MockEnvironment;
 import software.amazon.awssdk.services.sesv2.SesV2Client;
+import tools.jackson.databind.json.JsonMapper;
 
 class SesEmailGatewayTest {
 
@@ -34,7 +37,8 @@ class SesEmailGatewayTest {
                     "안녕하세요",
                     "<p>안녕하세요</p>",
                     null,
-                    null);
+                    null,
+                    List.of());
 
     private final SesServer server = new SesServer();
 
@@ -79,6 +83,28 @@ class SesEmailGatewayTest {
     }
 
     @Test
+    void attachments_are_sent_in_base64_and_a_picture_has_its_content_id() {
+        byte[] bytes = {0, 10, -1};
+        var picture = new Attachment("code.png", "image/png", bytes, "code@winemall");
+        var invoice = new Attachment("7.pdf", "application/pdf", bytes, null);
+
+        gateway(server.uri(), "10s").send(EMAIL.with(List.of(picture, invoice)));
+
+        assertThat(server.requestsTo(ADDRESS).getFirst().attachments())
+                .isEqualTo(
+                        JsonMapper.shared()
+                                .readTree(
+                                        """
+                                        [{"FileName":"code.png","ContentType":"image/png",
+                                          "RawContent":"AAr/","ContentTransferEncoding":"BASE64",
+                                          "ContentDisposition":"INLINE","ContentId":"code@winemall"},
+                                         {"FileName":"7.pdf","ContentType":"application/pdf",
+                                          "RawContent":"AAr/","ContentTransferEncoding":"BASE64",
+                                          "ContentDisposition":"ATTACHMENT"}]
+                                        """));
+    }
+
+    @Test
     void a_mail_with_an_unsubscribe_link_has_its_headers() {
         var email =
                 new Email(
@@ -89,7 +115,8 @@ class SesEmailGatewayTest {
                         "text",
                         "html",
                         URI.create("https://shop.winemall.test/unsubscribe?token=a-b_c"),
-                        null);
+                        null,
+                        List.of());
 
         gateway(server.uri(), "10s").send(email);
 

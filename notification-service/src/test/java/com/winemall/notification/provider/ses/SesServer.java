@@ -147,6 +147,10 @@ public final class SesServer implements AutoCloseable {
             return body.at("/Content/Simple/Body/Text/Data").asString();
         }
 
+        public JsonNode attachments() {
+            return body.at("/Content/Simple/Attachments");
+        }
+
         public String html() {
             return body.at("/Content/Simple/Body/Html/Data").asString();
         }

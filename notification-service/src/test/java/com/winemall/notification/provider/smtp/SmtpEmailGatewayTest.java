@@ -8,6 +8,7 @@ import com.winemall.embedded.FreePorts;
 import com.winemall.notification.content.MailKind;
 import com.winemall.notification.mail.MailId;
 import com.winemall.notification.mail.TestSettings;
+import com.winemall.notification.provider.Attachment;
 import com.winemall.notification.provider.Email;
 import com.winemall.notification.provider.SendResult;
 import com.winemall.notification.provider.smtp.SmtpRefusal.Step;
@@ -22,6 +23,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -49,7 +51,8 @@ class SmtpEmailGatewayTest {
                     "Château Test is back.\r\n.\r\n감사합니다",
                     "<p>Château Test is back.</p>",
                     URI.create("https://shop.winemall.test/unsubscribe?token=1"),
-                    null);
+                    null,
+                    List.of());
 
     private static SslBundle certificate;
 
@@ -87,6 +90,34 @@ class SmtpEmailGatewayTest {
         assertThat(parts.getBodyPart(0).getContent()).isEqualTo(EMAIL.text());
         assertThat(parts.getBodyPart(1).getContentType()).startsWith("text/html");
         assertThat(parts.getBodyPart(1).getContent()).isEqualTo(EMAIL.html());
+    }
+
+    @Test
+    void a_picture_stands_beside_the_texts_and_a_file_beside_both()
+            throws MessagingException, IOException {
+        server = withStartTls();
+        byte[] bytes = {0, 10, 46, 13, -1};
+        var picture = new Attachment("code.png", "image/png", bytes, "code@winemall");
+        var invoice = new Attachment("7.pdf", "application/pdf", bytes, null);
+
+        gateway(loggingIn("localhost", null, SmtpServer.PASSWORD, BUNDLE), PATIENT)
+                .send(EMAIL.with(List.of(invoice, picture)));
+
+        var mixed = (Multipart) server.received().getFirst().getContent();
+        var related = (Multipart) mixed.getBodyPart(0).getContent();
+        var texts = (Multipart) related.getBodyPart(0).getContent();
+        assertThat(mixed.getContentType()).startsWith("multipart/mixed");
+        assertThat(related.getContentType()).startsWith("multipart/related");
+        assertThat(texts.getBodyPart(1).getContent()).isEqualTo(EMAIL.html());
+        var shown = related.getBodyPart(1);
+        assertThat(shown.getHeader("Content-ID")).containsExactly("<code@winemall>");
+        assertThat(shown.getDisposition()).isEqualTo("inline");
+        assertThat(shown.getInputStream()).hasBinaryContent(bytes);
+        var attached = mixed.getBodyPart(1);
+        assertThat(attached.getContentType()).startsWith("application/pdf");
+        assertThat(attached.getDisposition()).isEqualTo("attachment");
+        assertThat(attached.getFileName()).isEqualTo("7.pdf");
+        assertThat(attached.getInputStream()).hasBinaryContent(bytes);
     }
 
     @Test

@@ -8,8 +8,10 @@ import com.winemall.order.orders.web.AvailablePaymentMethods;
 import com.winemall.order.orders.web.OrderAccess;
 import com.winemall.settings.BankAccount;
 import com.winemall.settings.CurrentSettings;
+import com.winemall.settings.TransferInstructions;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemCodes;
+import com.winemall.starter.web.pictures.QrCode;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.tags.Tag;
@@ -68,9 +70,15 @@ class OrderPaymentMethodsController {
             description =
                     """
                     These are the payment methods that the shop and the order's sale offer to its
-                    customer, with the time to pay in each. `account` is present if a transfer is
-                    offered or was chosen. Paying with any other method gets `WAY_NOT_OFFERED` with
-                    `ways`.
+                    customer, with the time to pay in each. Paying with any other method gets
+                    `WAY_NOT_OFFERED` with `ways`.
+
+                    `account` and `reference` are present if a transfer is offered or was chosen.
+                    The customer quotes `reference` with the transfer. It is a creditor reference
+                    (ISO 11649), or in won the order's number. While the order awaits a transfer of
+                    euros to an IBAN, `qrCode` has a payment QR code (EPC) for the `amount` that is
+                    left to pay. Its `image` is an SVG as a data URI. Ask again whenever the order
+                    has changed.
                     """)
     @RolesAllowed("CUSTOMER")
     @ProblemCodes("404 ORDER_NOT_FOUND")
@@ -78,13 +86,26 @@ class OrderPaymentMethodsController {
     OrderPaymentMethods list(Caller caller, @PathVariable UUID id) {
         var order = OrderAccess.asCustomer(orders, caller, id);
         var ways = offered.of(order, caller.groups());
+        var withTimes = ways.stream().map(this::withTime).toList();
         var chosen = order.offlinePayment();
-        boolean needsAccount =
-                ways.contains(PaymentMethod.TRANSFER)
-                        || (chosen != null && chosen.method() == PaymentMethod.TRANSFER);
+        boolean isByTransfer = chosen != null && chosen.method() == PaymentMethod.TRANSFER;
+        var shop = settings.get();
+        var account = shop.paymentMethods().account();
+        if (account == null || !(isByTransfer || ways.contains(PaymentMethod.TRANSFER))) {
+            return new OrderPaymentMethods(withTimes, null, null, null);
+        }
+        var transfer = new TransferInstructions(account, shop.currency(), order.id());
         return new OrderPaymentMethods(
-                ways.stream().map(this::withTime).toList(),
-                needsAccount ? settings.get().paymentMethods().account() : null);
+                withTimes,
+                account,
+                transfer.reference(),
+                isByTransfer ? qrCode(transfer, order.offline().moneyMissing()) : null);
+    }
+
+    private static @Nullable PaymentQrCode qrCode(TransferInstructions transfer, long amount) {
+        return transfer.epcText(amount)
+                .map(text -> new PaymentQrCode(QrCode.of(text).dataUri(), amount))
+                .orElse(null);
     }
 
     private OrderPaymentMethod withTime(PaymentMethod way) {
@@ -97,9 +118,17 @@ class OrderPaymentMethodsController {
 
     record CheckoutOptions(List<Store> stores, List<OrderPaymentMethod> ways) {}
 
-    /// @param account present if a transfer is offered or was chosen
+    /// @param account present if a transfer is offered or was chosen, like `reference`
     @Schema(name = "OrderWays")
-    record OrderPaymentMethods(List<OrderPaymentMethod> ways, @Nullable BankAccount account) {}
+    record OrderPaymentMethods(
+            List<OrderPaymentMethod> ways,
+            @Nullable BankAccount account,
+            @Nullable String reference,
+            @Nullable PaymentQrCode qrCode) {}
+
+    /// @param image an SVG as a data URI
+    /// @param amount that the code asks for, in minor units
+    record PaymentQrCode(String image, long amount) {}
 
     /// @param within the time to pay in this way; absent if the order's deadline stays
     @Schema(name = "OrderWay")

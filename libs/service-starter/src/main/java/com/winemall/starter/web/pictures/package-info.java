@@ -1,4 +1,4 @@
-/// Checks the pictures that the merchant uploads, and removes their metadata.
+/// Checks the pictures that the merchant uploads, and removes their metadata. Draws QR codes.
 @NullMarked
 package com.winemall.starter.web.pictures;
 

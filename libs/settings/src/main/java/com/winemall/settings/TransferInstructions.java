@@ -1,0 +1,67 @@
+package com.winemall.settings;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.TransferReference;
+import java.math.BigDecimal;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.apache.commons.validator.routines.IBANValidator;
+
+/// How a customer pays an order by transfer. The order's page and its mails both take this from
+/// here, so that they cannot differ.
+public record TransferInstructions(BankAccount account, ShopCurrency currency, OrderId order) {
+
+    private static final int EPC_NAME_LENGTH_MAX = 70;
+    private static final long EPC_CENTS_MAX = 99_999_999_999L;
+    private static final Pattern SPACES = Pattern.compile("[\\p{Cc}\\p{Z}]+");
+
+    /// Returns what the customer is to quote. A transfer in won has no field for a reference. It
+    /// has only the sender's name, which some banks cut after about ten characters, so the order's
+    /// number stands there without check digits.
+    public String reference() {
+        return isIn("KRW") ? order.number() : TransferReference.of(order).formatted();
+    }
+
+    /// Returns the text of the QR code from which a banking app fills in a SEPA transfer
+    /// (EPC069-12, version 2). Returns empty unless it is a transfer of euros to an IBAN.
+    ///
+    /// @param amount what is left to pay, in minor units
+    public Optional<String> epcText(long amount) {
+        var iban = BankAccount.electronic(account.number());
+        if (!isIn("EUR")
+                || amount <= 0
+                || amount > EPC_CENTS_MAX
+                || !IBANValidator.getInstance().isValid(iban)) {
+            return Optional.empty();
+        }
+        // The 1 stands for UTF-8. The empty lines are the BIC and the purpose, which are optional.
+        return Optional.of(
+                """
+                BCD
+                002
+                1
+                SCT
+
+                %s
+                %s
+                EUR%s
+
+                %s\
+                """
+                        .formatted(
+                                beneficiary(),
+                                iban,
+                                BigDecimal.valueOf(amount, 2).toPlainString(),
+                                TransferReference.of(order).electronic()));
+    }
+
+    private String beneficiary() {
+        var name = SPACES.matcher(account.holder()).replaceAll(" ").strip();
+        int length = Math.min(name.codePointCount(0, name.length()), EPC_NAME_LENGTH_MAX);
+        return name.substring(0, name.offsetByCodePoints(0, length)).strip();
+    }
+
+    private boolean isIn(String currencyCode) {
+        return currency.currency().getCurrencyCode().equals(currencyCode);
+    }
+}

@@ -1,0 +1,56 @@
+package com.winemall.notification.invoice;
+
+import com.winemall.contracts.Topics;
+import com.winemall.contracts.order.InvoiceIssued;
+import com.winemall.contracts.order.InvoiceKind;
+import com.winemall.notification.content.Amount;
+import com.winemall.notification.content.OrderMail;
+import com.winemall.notification.mail.Addressee;
+import com.winemall.notification.mail.Mail;
+import com.winemall.notification.mail.MailListener;
+import com.winemall.notification.mail.MailLocks;
+import com.winemall.notification.mail.MailRetention;
+import com.winemall.notification.mail.Mails;
+import com.winemall.notification.webhook.InvoiceWebhooks;
+import java.util.List;
+import org.springframework.stereotype.Component;
+
+/// Writes a mail and a webhook for each invoice and credit note.
+@Component
+class InvoiceListener extends MailListener<InvoiceIssued> {
+
+    private final Mails mails;
+    private final InvoiceWebhooks webhooks;
+    private final MailLocks locks;
+
+    InvoiceListener(
+            Mails mails, InvoiceWebhooks webhooks, MailLocks locks, MailRetention retention) {
+        super(Topics.ORDER_INVOICES, "invoices", retention);
+        this.mails = mails;
+        this.webhooks = webhooks;
+        this.locks = locks;
+    }
+
+    @Override
+    protected void handle(List<InvoiceIssued> invoices) {
+        locks.lock(MailLocks.Group.ORDERS);
+        webhooks.store(invoices);
+        mails.write(invoices.stream().map(this::mail).toList());
+    }
+
+    /// The cause begins with the order's id, so that staff find the mail among those of the order.
+    private Mail mail(InvoiceIssued invoice) {
+        return new Mail(
+                mails.newId(),
+                invoice.orderId() + "/invoice/" + invoice.invoiceId(),
+                null,
+                new Addressee.Customer(invoice.customerId()),
+                new OrderMail.InvoiceIssued(
+                        invoice.orderId(),
+                        invoice.number(),
+                        invoice.kind() == InvoiceKind.CREDIT_NOTE,
+                        new Amount(invoice.total()),
+                        invoice.corrects(),
+                        invoice.invoiceId()));
+    }
+}

@@ -1,0 +1,7 @@
+/// The mails with an invoice or a credit note.
+@ApplicationModule(allowedDependencies = {"content", "mail", "provider", "sending", "webhook"})
+@NullMarked
+package com.winemall.notification.invoice;
+
+import org.jspecify.annotations.NullMarked;
+import org.springframework.modulith.ApplicationModule;

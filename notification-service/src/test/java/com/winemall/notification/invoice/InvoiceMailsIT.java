@@ -1,0 +1,201 @@
+package com.winemall.notification.invoice;
+
+import static com.winemall.notification.Neighbours.INVOICES;
+import static com.winemall.notification.Neighbours.ORDERS;
+import static com.winemall.notification.Neighbours.SERVICES;
+import static com.winemall.notification.Neighbours.SES;
+import static com.winemall.notification.Neighbours.USERS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.github.f4b6a3.uuid.UuidCreator;
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.order.InvoiceIssued;
+import com.winemall.contracts.order.InvoiceKind;
+import com.winemall.contracts.order.OrderEvent.OrderCollected;
+import com.winemall.contracts.user.Membership;
+import com.winemall.contracts.user.UserEvent.CustomerChanged;
+import com.winemall.contracts.user.UserEvent.CustomerLeft;
+import com.winemall.notification.NotificationTest;
+import com.winemall.notification.mail.MailPriority;
+import com.winemall.notification.mail.MailQueries;
+import com.winemall.notification.mail.MailQueries.MailSummary;
+import com.winemall.notification.mail.MailResends;
+import com.winemall.notification.mail.MailStatus;
+import com.winemall.notification.mail.SomeMails;
+import com.winemall.notification.provider.ses.SesServer;
+import com.winemall.notification.sending.MailSending;
+import com.winemall.starter.web.Paging;
+import com.winemall.test.TestClock;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+@NotificationTest
+class InvoiceMailsIT {
+
+    private static final byte[] PDF = {'%', 'P', 'D', 'F', 0, -1};
+
+    private final CustomerId customer = SomeMails.newCustomer();
+    private final OrderId order = new OrderId(UuidCreator.getTimeOrderedEpoch());
+    private final String address = customer + "@example.com";
+    private final MailSending sending;
+    private final MailQueries queries;
+    private final MailResends resends;
+    private final JdbcClient jdbc;
+
+    InvoiceMailsIT(MailSending sending, MailQueries queries, MailResends resends, JdbcClient jdbc) {
+        this.sending = sending;
+        this.queries = queries;
+        this.resends = resends;
+        this.jdbc = jdbc;
+    }
+
+    @AfterEach
+    void reset_order_service() {
+        SERVICES.isDown = false;
+        SERVICES.invoicesAnswer.complete(null);
+    }
+
+    @Test
+    void each_document_is_mailed_once_with_its_pdf_and_behind_urgent_mails() {
+        saveCustomer(1, false);
+        var invoice = issue("F 2026/7", null);
+        INVOICES.send(invoice);
+        awaitMails(1);
+        issue("F 2026/8", invoice.number());
+
+        var mails = awaitMails(2);
+
+        assertThat(stored()).hasSize(2);
+        assertThat(mails.getFirst().subject())
+                .endsWith("Invoice F 2026/7 for order " + order.number());
+        assertThat(mails.getFirst().text()).contains("invoice is attached", "Total: ₩90,000");
+        assertThat(mails.getLast().text())
+                .contains("Credit note number: F 2026/8", "Corrects invoice: F 2026/7");
+        assertThat(mails.getFirst().attachments())
+                .singleElement()
+                .satisfies(file -> {
+                    assertThat(file.get("FileName").asString()).isEqualTo("F-2026-7.pdf");
+                    assertThat(file.get("ContentType").asString()).isEqualTo("application/pdf");
+                    assertThat(file.get("RawContent").binaryValue()).isEqualTo(PDF);
+                });
+        assertThat(
+                        jdbc.sql("select priority from mail where customer_id = ?")
+                                .param(customer.value())
+                                .query(Integer.class)
+                                .set())
+                .containsExactly(MailPriority.ANNOUNCEMENT.rank);
+    }
+
+    @Test
+    void the_mail_waits_while_order_service_is_down_and_says_why() {
+        saveCustomer(1, false);
+        SERVICES.isDown = true;
+        issue("7", null);
+
+        sending.await().until(() -> stored().stream().anyMatch(it -> it.lastError() != null));
+        assertThat(stored().getFirst().lastError())
+                .isEqualTo("the PDF could not be fetched: order-service answered 503");
+        assertThat(SES.requestsTo(address)).isEmpty();
+
+        SERVICES.isDown = false;
+        assertThat(awaitMails(1).getFirst().attachments()).hasSize(1);
+    }
+
+    @Test
+    void an_order_service_that_hangs_holds_up_neither_other_mails_nor_many_threads() {
+        saveCustomer(1, false);
+        SERVICES.invoicesAnswer = new CompletableFuture<>();
+        int invoices = InvoiceFiles.CALLS_MAX + 2;
+        for (int number = 1; number <= invoices; number++) {
+            issue(Integer.toString(number), null);
+        }
+        sending.await()
+                .until(() ->
+                        stored().stream()
+                                .anyMatch(it -> String.valueOf(it.lastError()).endsWith("slow")));
+
+        ORDERS.send(new OrderCollected(order, 9, customer, TestClock.now()));
+
+        assertThat(awaitMails(1).getFirst().subject()).contains("You have picked up");
+        SERVICES.invoicesAnswer.complete(null);
+        awaitMails(invoices + 1);
+    }
+
+    @Test
+    void an_unconfirmed_address_gets_only_a_link_and_the_pdf_when_it_is_sent_again_later() {
+        saveCustomer(1, true);
+        issue("7", null);
+
+        var first = awaitMails(1).getFirst();
+        assertThat(first.attachments()).isEmpty();
+        assertThat(first.text())
+                .contains("You can download your invoice", "/orders/" + order)
+                .doesNotContain("is attached");
+
+        saveCustomer(2, false);
+        await().until(() -> resends.resend(stored().getFirst().id(), "support"));
+
+        assertThat(awaitMails(2).getLast().attachments()).hasSize(1);
+    }
+
+    @Test
+    void a_customer_who_has_left_gets_no_mail() {
+        saveCustomer(1, false);
+        USERS.send(new CustomerLeft(customer, 2, TestClock.now()));
+        awaitCustomer(2);
+
+        issue("8", "7");
+
+        await().until(() -> !stored().isEmpty());
+        assertThat(stored().getFirst().status()).isEqualTo(MailStatus.RECIPIENT_LEFT);
+    }
+
+    /// @param corrects null for an invoice
+    private InvoiceIssued issue(String number, String corrects) {
+        var issued =
+                new InvoiceIssued(
+                        UUID.randomUUID(),
+                        number,
+                        corrects == null ? InvoiceKind.INVOICE : InvoiceKind.CREDIT_NOTE,
+                        order,
+                        customer,
+                        90_000,
+                        corrects,
+                        TestClock.now());
+        SERVICES.invoices.put(issued.invoiceId(), PDF);
+        INVOICES.send(issued);
+        return issued;
+    }
+
+    private void saveCustomer(long version, boolean isUnconfirmed) {
+        var membership = new Membership(List.of(), false, isUnconfirmed, null);
+        USERS.send(
+                new CustomerChanged(
+                        customer, version, address, "Jane", "en", TestClock.now(), membership));
+        awaitCustomer(version);
+    }
+
+    private void awaitCustomer(long version) {
+        await().until(() ->
+                jdbc.sql("select exists (select from customer where id = ? and version = ?)")
+                        .params(customer.value(), version)
+                        .query(Boolean.class)
+                        .single());
+    }
+
+    /// Returns the mails that staff find under the order.
+    private List<MailSummary> stored() {
+        var ofOrder = new MailQueries.Filter(order.toString(), null, null, null);
+        return queries.list(ofOrder, new Paging(0, 20, null));
+    }
+
+    private List<SesServer.Request> awaitMails(int count) {
+        return sending.await().until(() -> SES.mailsTo(address), mails -> mails.size() == count);
+    }
+}
