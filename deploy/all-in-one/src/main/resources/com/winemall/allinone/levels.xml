@@ -3,6 +3,8 @@
   <conversionRule conversionWord="service" class="com.winemall.allinone.ServiceName"/>
   <logger name="com.zaxxer.hikari" level="warn"/>
   <logger name="io.lettuce" level="error"/>
+  <!-- It would warn for each invoice that it ignores the font's variants of letters. -->
+  <logger name="org.apache.fontbox.ttf.CmapSubtable" level="error"/>
   <logger name="org.apache.kafka" level="warn"/>
   <logger name="org.flywaydb" level="warn"/>
   <logger name="org.hibernate" level="warn"/>

@@ -131,7 +131,7 @@ public record Invoice(
     ///
     /// @param name of the recipient, or of the store for a pick-up
     /// @param address to which the wine is sent, or that of the store
-    /// @param date on which the wine was sent or collected
+    /// @param date on which the wine was delivered or collected
     public record Delivery(
             boolean pickUp,
             @Nullable String name,

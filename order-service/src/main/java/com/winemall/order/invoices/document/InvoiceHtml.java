@@ -76,7 +76,7 @@ final class InvoiceHtml {
         facts.add(new Fact(texts.get("fact.order"), invoice.orderNumber()));
         var delivery = invoice.delivery();
         if (delivery.date() != null) {
-            var label = texts.get(delivery.pickUp() ? "fact.collected" : "fact.sent");
+            var label = texts.get(delivery.pickUp() ? "fact.collected" : "fact.delivered");
             facts.add(new Fact(label, texts.date(delivery.date())));
         }
         return facts;

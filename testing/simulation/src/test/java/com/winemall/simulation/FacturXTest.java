@@ -1,0 +1,58 @@
+package com.winemall.simulation;
+
+import static com.winemall.simulation.FacturXValidator.complaintsAbout;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.winemall.order.invoices.document.Invoice;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+
+/// Validates the sample documents of order-service's tests, and the cases that [InvoiceHistoriesTest]
+/// does not reach.
+@Tag("slow")
+class FacturXTest {
+
+    private static final Path SAMPLES = Path.of("../../order-service/src/test/resources/invoices");
+
+    @ParameterizedTest(name = "{0} {1}")
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    french-business    | {}
+                    korean-credit-note | {}
+                    export             | {}
+                    # The VAT of 24.99 is 4.17, which is not 20 % of the rest.
+                    french-business    | {"lines": [{"subject": "OTHER", "packSize": 1, "units": 0, "unitPrice": 0, "amount": 2499, "vat": 417}]}
+                    export             | {"tax": {"category": "NO_RATE"}}
+                    export             | {"tax": {"category": "ZERO_RATE"}}
+                    export             | {"seller": {"vatNumber": null}}
+                    export             | {"buyer": {"name": "דן <b> & 🍷", "vatNumber": "12 34"}}
+                    export             | {"buyer": {"address": null}, "delivery": {"pickUp": true, "name": null, "address": null}}
+                    korean-credit-note | {"currency": "TND", "tax": {"percent": 9.975}}
+                    """)
+    void a_document_is_valid_without_a_warning(String sample, String change) {
+        assertThat(complaintsAbout(read(sample, change))).isEmpty();
+    }
+
+    @Test
+    void the_validator_finds_a_broken_rule() {
+        var anonymous =
+                read("export", """
+                {"seller": {"vatNumber": null, "businessNumber": null}}""");
+
+        assertThat(complaintsAbout(anonymous)).anyMatch(it -> it.contains("BR-CO-26"));
+    }
+
+    /// @param change is merged into the sample, but replaces its lines
+    private static Invoice read(String sample, String change) {
+        var json = JsonMapper.builder().withConfigOverride(ArrayNode.class, it -> it.setMergeable(false)).build();
+        var tree = json.readTree(SAMPLES.resolve(sample + ".json"));
+        return json.treeToValue(json.readerForUpdating(tree).readValue(change), Invoice.class);
+    }
+}
