@@ -17,6 +17,7 @@ import java.util.Date;
 import java.util.GregorianCalendar;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -165,6 +166,10 @@ final class FacturX {
                         given(seller.phone()).orElse(null),
                         given(seller.email()).orElse(null)));
         identify(party, seller.businessNumber(), seller.vatNumber());
+        var organisation =
+                Objects.requireNonNullElseGet(party.getLegalOrganisation(), LegalOrganisation::new);
+        party.setLegalOrganisation(
+                organisation.setTradingBusinessName(invoice.letterhead().shopName()));
         if (party.getVATID() == null) {
             given(seller.businessNumber()).ifPresent(party::setTaxID);
         }

@@ -61,10 +61,10 @@ class InvoiceRendererTest {
 
         assertThat(document.text())
                 .contains(
-                        "크레딧 노트",
-                        "2027년 2월 11일에 발행한 인보이스(2027-000017)를 정정합니다.",
+                        "취소 명세서",
+                        "2027년 2월 11일에 발행한 거래명세서(2027-000017)를 정정합니다.",
                         "배송비 -2,727원 -273원 -3,000원",
-                        "공급가액 37,273원 부가세 10% 3,727원 차감 금액 41,000원",
+                        "공급가액 37,273원 부가세 10% 3,727원 취소 금액 41,000원",
                         "세금계산서나 현금영수증을 대신하지 않습니다");
         assertThat(document.xml("//ExchangedDocument/TypeCode")).isEqualTo("381");
         assertThat(document.xml("//InvoiceReferencedDocument/IssuerAssignedID"))
