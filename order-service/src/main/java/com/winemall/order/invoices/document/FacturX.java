@@ -17,7 +17,6 @@ import java.util.Date;
 import java.util.GregorianCalendar;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -165,11 +164,11 @@ final class FacturX {
                         given(seller.representative()).orElse(null),
                         given(seller.phone()).orElse(null),
                         given(seller.email()).orElse(null)));
-        identify(party, seller.businessNumber(), seller.vatNumber());
-        var organisation =
-                Objects.requireNonNullElseGet(party.getLegalOrganisation(), LegalOrganisation::new);
         party.setLegalOrganisation(
-                organisation.setTradingBusinessName(invoice.letterhead().shopName()));
+                registration(seller.country(), seller.businessNumber())
+                        .orElseGet(LegalOrganisation::new)
+                        .setTradingBusinessName(invoice.letterhead().shopName()));
+        given(seller.vatNumber()).ifPresent(it -> party.setVATID(withPrefix(it, seller.country())));
         if (party.getVATID() == null) {
             given(seller.businessNumber()).ifPresent(party::setTaxID);
         }
@@ -183,7 +182,9 @@ final class FacturX {
         if (given(buyer.company()).isPresent()) {
             given(buyer.name()).ifPresent(it -> party.setContact(new Contact().setName(it)));
         }
-        identify(party, buyer.businessNumber(), buyer.vatNumber());
+        registration(party.getCountry(), buyer.businessNumber())
+                .ifPresent(party::setLegalOrganisation);
+        given(buyer.vatNumber()).ifPresent(it -> party.setVATID(withPrefix(it, party.getCountry())));
         siren(party.getCountry(), buyer.businessNumber())
                 .ifPresent(it -> party.addUriUniversalCommunicationID(new SchemedID(FRENCH_DIRECTORY, it)));
         return party;
@@ -206,13 +207,11 @@ final class FacturX {
         return party;
     }
 
-    private static void identify(
-            TradeParty party, @Nullable String businessNumber, @Nullable String vatNumber) {
-        siren(party.getCountry(), businessNumber)
+    private static Optional<LegalOrganisation> registration(
+            String country, @Nullable String businessNumber) {
+        return siren(country, businessNumber)
                 .map(it -> new LegalOrganisation(it, SIREN))
-                .or(() -> given(businessNumber).map(LegalOrganisation::new))
-                .ifPresent(party::setLegalOrganisation);
-        given(vatNumber).ifPresent(it -> party.setVATID(withPrefix(it, party.getCountry())));
+                .or(() -> given(businessNumber).map(LegalOrganisation::new));
     }
 
     /// Finds the SIREN in a text such as `RCS Dijon 732 829 320`, or at the start of a SIRET.
