@@ -1449,6 +1449,35 @@ components:
               vat:
                 percent: 10
                 amount: 85364
+        - name: export
+          payload:
+            orderId: "0199a0b0-0000-7000-8000-000000000001"
+            version: 5
+            customerId: "0199a0b0-0000-7000-8000-000000000002"
+            units: 3
+            total: 939000
+            paidAt: "2026-01-02T03:04:05.006007Z"
+            purchase:
+              lines:
+                - productId: "0199a0b0-0000-7000-8000-000000000003"
+                  title:
+                    en: 샤또 마고 2015
+                  unitPrice: 450000
+                  quantity: 2
+                - productId: "0199a0b0-0000-7000-8000-000000000004"
+                  title:
+                    en: Chablis "Les Clos"
+                  unitPrice: 89000
+                  quantity: 1
+              discount: 53000
+              deliveryCost: 3000
+              toAddress: true
+              deliveryAddress: "1 Chiyoda, Tokyo 100-0001, JP"
+              withdrawalDays: 7
+              vat:
+                percent: 0
+                amount: 0
+                export: true
         - name: replacement
           payload:
             orderId: "0199a0b0-0000-7000-8000-000000000001"
@@ -7760,6 +7789,9 @@ components:
           type: integer
           format: int64
           description: in minor units
+        export:
+          type: boolean
+          description: true if the purchase is free of VAT because it is exported; else absent
       description: The tax that the total of a purchase includes.
     ReducedLine:
       title: ReducedLine

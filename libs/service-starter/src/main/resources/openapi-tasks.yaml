@@ -32,7 +32,7 @@
 - name: Send and trace mails
   tags: [Announcement, Notification, NewOrderRecipient, Suppression, SesNotification]
 - name: Report sales and payments
-  tags: [Today, SalesReport, Statement, PaymentDifference, SecondPayment]
+  tags: [Today, SalesReport, VatReport, Statement, PaymentDifference, SecondPayment]
 - name: Issue invoices
   tags: [Invoice, OrderInvoice]
 - name: Set up the shop

@@ -4,6 +4,7 @@ import com.winemall.contracts.ProductId;
 import com.winemall.order.payments.RememberingProvider;
 import com.winemall.order.sales.HeldBeacon;
 import com.winemall.order.sales.KnownMembers;
+import com.winemall.order.shop.BottleSizes;
 import com.winemall.order.shop.UnclaimedStock;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.LocalMall;
@@ -81,6 +82,13 @@ public @interface OrderServiceTest {
         @Primary
         KnownSkus knownSkus() {
             return new KnownSkus();
+        }
+
+        /// The Almaviva comes in magnums, and the catalogue does not have the Barolo.
+        @Bean
+        @Primary
+        BottleSizes knownBottleSizes() {
+            return _ -> Map.of(Shop.ALMAVIVA, 1_500);
         }
 
         @Bean

@@ -38,6 +38,7 @@ class TableOwnersTest {
                             "dispute",
                             "returned_money",
                             "withdrawn_payment",
+                            "destination_change",
                             "second_payment",
                             "withdrawal",
                             "staff_action",

@@ -210,6 +210,21 @@ class CatalogueIT {
     }
 
     @Test
+    void the_lookup_of_sizes_has_the_bottle_of_a_case_and_leaves_unknown_wines_out() {
+        var magnums = wines.add(Map.of("country", country, "bottleMl", 1_500, "packSize", 3));
+
+        http.post()
+                .uri("/lookups/bottle-sizes")
+                .header(ServiceKeys.HEADER, TestTokens.SERVICE_KEY)
+                .body(Map.of("ids", List.of(magnums.toString(), UUID.randomUUID().toString())))
+                .exchange()
+                .expectStatus()
+                .isOk()
+                .expectBody()
+                .json("[{\"id\":\"%s\",\"bottleMl\":1500}]".formatted(magnums));
+    }
+
+    @Test
     void the_lookup_for_mails_has_the_title_and_the_price_of_a_wine() {
         var wine = wines.add(Map.of("country", country, "price", 52_000));
 

@@ -281,6 +281,22 @@ final class Samples {
                                 null,
                                 7,
                                 new PurchaseVat(BigDecimal.TEN, 85_364))));
+        add(
+                Topics.ORDER_EVENTS,
+                "export",
+                paid(
+                        new Purchase(
+                                PRICED_LINES,
+                                53_000,
+                                3_000L,
+                                null,
+                                null,
+                                true,
+                                null,
+                                "1 Chiyoda, Tokyo 100-0001, JP",
+                                null,
+                                7,
+                                new PurchaseVat(BigDecimal.ZERO, 0, true))));
 
         add(Topics.ORDER_EVENTS, new PaymentTimedOut(ORDER, 4, LATER));
         add(

@@ -234,7 +234,9 @@ public sealed interface OrderMail extends MailContent.AboutOrder {
         }
 
         /// The tax that the total includes.
-        public record Vat(BigDecimal percent, Amount amount) {}
+        ///
+        /// @param export true if the purchase is exported, and so includes none; else absent
+        public record Vat(BigDecimal percent, Amount amount, @Nullable Boolean export) {}
 
         /// @param deliveryCost absent if none was charged
         /// @param storeName where the order is collected; absent if it is sent, or staff decide

@@ -236,7 +236,8 @@ final class OrderMails {
                 purchase.withdrawalDays(),
                 vat == null
                         ? null
-                        : new OrderMail.OrderPaid.Vat(vat.percent(), new Amount(vat.amount())));
+                        : new OrderMail.OrderPaid.Vat(
+                                vat.percent(), new Amount(vat.amount()), vat.export()));
     }
 
     static List<Line> lines(List<PricedLine> lines) {

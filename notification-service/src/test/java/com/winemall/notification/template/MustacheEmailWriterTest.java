@@ -677,6 +677,28 @@ class MustacheEmailWriterTest {
     }
 
     @Test
+    void the_contract_of_an_export_names_no_rate_and_warns_of_import_duties() {
+        var contract =
+                new OrderMail.OrderPaid.Contract(
+                        ACCEPTED.lines(),
+                        new Amount(0),
+                        null,
+                        null,
+                        null,
+                        true,
+                        null,
+                        null,
+                        null,
+                        7,
+                        new OrderMail.OrderPaid.Vat(BigDecimal.ZERO, new Amount(0), true));
+        var paid = new OrderMail.OrderPaid(ORDER, 14, ACCEPTED.total(), DUE, contract);
+
+        assertThat(write(paid, JANE).text())
+                .contains("Export without VAT: ₩0", "may charge import duties")
+                .doesNotContain("VAT included");
+    }
+
+    @Test
     void the_mail_about_a_payment_is_the_contract() {
         var store = LocalizedText.of("WineMall Seoul", "와인몰 서울");
         var address = LocalizedText.of("1 Sejong-daero", "세종대로 1");
@@ -692,7 +714,8 @@ class MustacheEmailWriterTest {
                         null,
                         null,
                         7,
-                        new OrderMail.OrderPaid.Vat(new BigDecimal("5.50"), new Amount(149_204)));
+                        new OrderMail.OrderPaid.Vat(
+                                new BigDecimal("5.50"), new Amount(149_204), null));
         var paid = new OrderMail.OrderPaid(ORDER, 14, ACCEPTED.total(), DUE, contract);
 
         assertThat(write(paid, JANE).text())

@@ -205,6 +205,10 @@ class SettingsController {
                     answer is 400 for an entry with which no code of that country can begin, and for
                     zones that overlap unless one is narrower.
 
+                    A zone's `vat` is the shop's rate, a `percent` of its own, or an export without
+                    VAT, which the shop's own country cannot be. A zone without `vat` keeps that of
+                    the saved zone with the same places, or else with the same name.
+
                     `value` is the whole section, and `basedOn` is the `version` that was read.
                     """)
     @RolesAllowed("ADMIN")

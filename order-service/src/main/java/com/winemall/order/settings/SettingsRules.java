@@ -4,15 +4,18 @@ import com.winemall.order.orders.Orders;
 import com.winemall.order.orders.core.fulfilment.StoreId;
 import com.winemall.order.orders.core.payments.PaymentProvider;
 import com.winemall.order.orders.core.payments.PaymentSettings;
+import com.winemall.settings.DeliveryZone;
 import com.winemall.settings.Look;
 import com.winemall.settings.PickupOffer;
 import com.winemall.settings.PickupOffer.PickupStore;
 import com.winemall.settings.ShopRegion;
 import com.winemall.settings.ShopSettings;
+import com.winemall.settings.ZoneVat;
 import com.winemall.starter.web.InvalidField;
 import com.winemall.starter.web.ProblemException;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
@@ -127,6 +130,10 @@ class SettingsRules {
             throw ProblemException.invalid(
                     "value.currency", "cannot be charged by the payment provider");
         }
+        if (exportZoneAtHome(after).isPresent()) {
+            throw ProblemException.invalid(
+                    "value.country", "must not be in a delivery zone that is an export");
+        }
         boolean isSame =
                 region.currency().equals(before.currency()) && region.zone().equals(before.zone());
         if (!isSame && isRegionFixed()) {
@@ -146,6 +153,20 @@ class SettingsRules {
                 requireChargeable("value.zones[" + i + "].prices", price.cost());
             }
         }
+        var export = exportZoneAtHome(after).orElse(null);
+        if (export != null) {
+            throw ProblemException.invalid(
+                    "value.zones[" + zones.indexOf(export) + "].vat",
+                    "must not be an export, because the zone has the shop's own country");
+        }
+    }
+
+    /// Single postal codes of the shop's country can be an export, as the Canary Islands are.
+    private static Optional<DeliveryZone> exportZoneAtHome(ShopSettings shop) {
+        return shop.delivery()
+                .tariff()
+                .zoneAt(shop.region().country(), "")
+                .filter(it -> it.vat() != null && it.vat().kind() == ZoneVat.Kind.EXPORT);
     }
 
     /// The delivery cost is all that is left to pay if a coupon covers the wines.

@@ -6,36 +6,62 @@ import com.winemall.settings.DeliveryZone;
 import com.winemall.settings.PostalCodeFormat;
 import com.winemall.settings.PostalCodeRange;
 import com.winemall.settings.Tariff;
+import com.winemall.settings.Vat;
+import com.winemall.settings.ZoneVat;
 import com.winemall.starter.web.ProblemException;
 import jakarta.validation.Valid;
+import jakarta.validation.constraints.DecimalMax;
+import jakarta.validation.constraints.DecimalMin;
+import jakarta.validation.constraints.Digits;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// A [DeliveryZone] as the merchant enters it.
+///
+/// @param vat absent to keep that of the saved zone, because clients of version 1.0.0 send none
 record ZoneForm(
         @NotBlank @Size(max = 40) String name,
         @NotNull @Size(max = 250) List<@NotNull String> countries,
         @NotNull @Size(max = 200) List<@NotNull @Size(max = 24) String> postalCodes,
         @NotNull @Size(min = 1, max = 12) List<@NotNull @Valid ZonePriceForm> prices,
-        @Nullable @Min(0) @Max(DeliveryOffer.AMOUNT_MAX) Long freeFrom) {
+        @Nullable @Min(0) @Max(DeliveryOffer.AMOUNT_MAX) Long freeFrom,
+        @Nullable @Valid ZoneVatForm vat) {
 
     record ZonePriceForm(
             @Nullable @Min(1) @Max(10_000) Integer upTo,
             @Min(0) @Max(DeliveryOffer.AMOUNT_MAX) long cost) {}
 
+    record ZoneVatForm(
+            @NotNull ZoneVat.Kind kind,
+            @Nullable
+                    @DecimalMin("0")
+                    @DecimalMax(Vat.PERCENT_MAX)
+                    @Digits(integer = 3, fraction = 2)
+                    BigDecimal percent) {
+
+        private @Nullable ZoneVat vat(String path) {
+            if ((kind == ZoneVat.Kind.OWN_RATE) != (percent != null)) {
+                throw ProblemException.invalid(
+                        path + "vat.percent", "must be given for OWN_RATE, and only for that");
+            }
+            return kind == ZoneVat.Kind.SHOP_RATE ? null : new ZoneVat(kind, percent);
+        }
+    }
+
     /// @throws ProblemException for a value that the annotations cannot refuse
-    static List<DeliveryZone> zones(List<ZoneForm> forms) {
+    static List<DeliveryZone> zones(List<ZoneForm> forms, List<DeliveryZone> saved) {
         List<DeliveryZone> zones = new ArrayList<>();
         for (var form : forms) {
             var path = "value.zones[" + zones.size() + "].";
-            var zone = form.zone(path);
+            var zone = form.zone(path, saved);
             if (zones.stream().anyMatch(it -> Objects.equals(it.name(), zone.name()))) {
                 throw ProblemException.invalid(
                         path + "name", "must differ from those of the other zones");
@@ -62,22 +88,38 @@ record ZoneForm(
         }
     }
 
-    private DeliveryZone zone(String path) {
+    private DeliveryZone zone(String path, List<DeliveryZone> saved) {
         if (!postalCodes.isEmpty() && countries.size() != 1) {
             throw ProblemException.invalid(
                     path + "countries", "must be one country if the zone has postal codes");
         }
         requireRisingPrices(path + "prices");
-        return new DeliveryZone(
-                name.strip(),
+        var codes =
                 countries.stream()
                         .map(it -> SettingsForms.requireCountry(path + "countries", it))
                         .distinct()
                         .sorted()
-                        .toList(),
-                postalCodes.stream().map(it -> entry(path + "postalCodes", it)).distinct().toList(),
+                        .toList();
+        var entries =
+                postalCodes.stream().map(it -> entry(path + "postalCodes", it)).distinct().toList();
+        return new DeliveryZone(
+                name.strip(),
+                codes,
+                entries,
                 prices.stream().map(it -> new DeliveryPrice(it.upTo(), it.cost())).toList(),
-                freeFrom);
+                freeFrom,
+                vat == null ? savedVat(saved, codes, entries) : vat.vat(path));
+    }
+
+    /// VAT belongs to places, so these tell the saved zone even if it gets another name.
+    private @Nullable ZoneVat savedVat(
+            List<DeliveryZone> saved, List<String> codes, List<String> entries) {
+        return saved.stream()
+                .filter(it -> it.countries().equals(codes) && it.postalCodes().equals(entries))
+                .findAny()
+                .or(() -> saved.stream().filter(it -> name.strip().equals(it.name())).findAny())
+                .map(DeliveryZone::vat)
+                .orElse(null);
     }
 
     /// If fewer bottles could cost more, giving one up could raise the price of the parcel.

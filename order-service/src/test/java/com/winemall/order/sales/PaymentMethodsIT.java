@@ -14,6 +14,8 @@ import com.winemall.contracts.reply.ExtensionReply.HoldExtended;
 import com.winemall.order.Answer;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
+import com.winemall.order.backoffice.statement.Booking;
+import com.winemall.order.backoffice.statement.MoneyMovements;
 import com.winemall.order.payments.RememberingProvider;
 import com.winemall.spreadsheets.XlsxWriter;
 import com.winemall.starter.settings.SettingsReadModel;
@@ -25,6 +27,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -156,6 +159,27 @@ class PaymentMethodsIT {
         assertThat(statementOf(order, "Payments and refunds", 1, 6))
                 .containsExactly("Payment|79,000", "Correction|-79,000");
         assertThat(shop.brokenChecks()).noneMatch(it -> it.contains(order.toString()));
+    }
+
+    @Test
+    void a_withdrawn_payment_keeps_its_bookings_with_their_countries(
+            @Autowired MoneyMovements movements) {
+        var order = awaitingTransfer();
+        var slip = pay(order, Shop.TOTAL);
+        var toVienna =
+                """
+                {"address":{"recipient":"Kim","phone":"010-2345-6789","postalCode":"1010",
+                            "line1":"1 Graben","town":"Wien","country":"AT"}}
+                """;
+        shop.admin.put("/api/orders/" + order + "/address", toVienna).expect(200);
+        var before = movements.bookingsOf(Set.of(order));
+
+        withdraw(order, slip);
+
+        assertThat(movements.bookingsOf(Set.of(order)))
+                .startsWith(before.toArray(Booking[]::new))
+                .map(it -> it.kind() + " " + it.country())
+                .containsExactly("PAYMENT null", "REVERSAL null", "REBOOKING AT", "CORRECTION AT");
     }
 
     @Test

@@ -224,7 +224,7 @@ final class CustomerActions {
     }
 
     private static void changeAddress(Turn turn) {
-        var place = turn.oneOf(List.of(Place.SEOUL, Place.JEJU));
+        var place = turn.oneOf(Place.ADDRESSES);
         var wanted = place.way.withNote("Ring " + turn.between(2, 9) + " times");
         if (turn.change(it -> it.box().changeAddress(wanted, false))
                 instanceof FulfilmentRules.Outcome.Done) {

@@ -64,6 +64,10 @@ final class MerchantLaws {
     private static final String CORRECTED =
             "A mistake followed by its correction leaves the same stock, money and reports as no mistake.";
 
+    private static final String APPEND_ONLY = "A booking never changes.";
+    private static final String DESTINATION =
+            "What is kept of an order is booked with the VAT of the place that it goes to.";
+
     /// Each split of a discount may move a won from one bottle to another.
     static final long ROUNDING = 20;
 
@@ -97,6 +101,8 @@ final class MerchantLaws {
             theCashAddsUp(notes);
             theBooksHaveOnlyMoneyThatMoved(notes);
             anEarnedCouponStaysUsed(notes);
+            earlierBookingsStay(notes);
+            theVatIsThatOfTheDestination(notes);
         }
         var inStore = shop.inStore();
         var spare = inStore.minus(shop.keptBy(SimulatedShop::hasCommittedStock));
@@ -449,10 +455,15 @@ final class MerchantLaws {
                 cost,
                 box,
                 twin.cost());
+        // The twin stays at the place for which the box was paid.
+        boolean hasMoved =
+                box.orders().stream()
+                        .map(it -> Place.of(order(it.notes())))
+                        .anyMatch(it -> !it.country().equals(box.place().country()));
         // Each order is rounded by itself, and another order of the box may bear the delivery.
         long vat = box.sum(shop::vat);
         require(
-                deductions > 0 || Math.abs(vat - twin.vat()) < box.orders().size(),
+                deductions > 0 || hasMoved || Math.abs(vat - twin.vat()) < box.orders().size(),
                 SAME,
                 "The books have VAT of %,d in the %,d for %s, and of %,d in another history.",
                 vat,
@@ -825,6 +836,63 @@ final class MerchantLaws {
                 notes,
                 kept,
                 notes.refundedByHand);
+    }
+
+    // 15. A booking never changes.
+
+    private void earlierBookingsStay(OrderNotes notes) {
+        var now = shop.allBookingsOf(notes);
+        for (int index = 0; index < notes.booked.size(); index++) {
+            var present = index < now.size() ? now.get(index) : null;
+            require(
+                    notes.booked.get(index).equals(present),
+                    APPEND_ONLY,
+                    "%s had %s, and has %s in its place.",
+                    notes,
+                    notes.booked.get(index),
+                    present);
+        }
+        notes.booked = now;
+    }
+
+    // 16. What is kept of an order is booked with the VAT of the place that it goes to.
+
+    private void theVatIsThatOfTheDestination(OrderNotes notes) {
+        var place = Place.of(order(notes));
+        var rate = order(notes).conditions().vat();
+        require(
+                place.vatPercent().equals(rate.percent())
+                        && rate.isExport() == (place == Place.TOKYO),
+                DESTINATION,
+                "%s has %s for %s.",
+                notes,
+                rate,
+                place);
+        long kept = notes.booked.stream().mapToLong(Booking::amount).sum();
+        for (var each : Place.values()) {
+            var there =
+                    notes.booked.stream()
+                            .filter(it ->
+                                    each.country()
+                                                    .equals(
+                                                            Objects.requireNonNullElse(
+                                                                    it.country(), "KR"))
+                                            && each.vatPercent().equals(it.vatPercent()))
+                            .toList();
+            long gross = there.stream().mapToLong(Booking::amount).sum();
+            long vat = there.stream().mapToLong(Booking::vat).sum();
+            require(
+                    gross == (each.country().equals(place.country()) ? kept : 0)
+                            && vat == AmountOwed.vatIn(gross, each.vatPercent()),
+                    DESTINATION,
+                    "%s is for %s. Of its %,d, the books have %,d with VAT of %,d for %s.",
+                    notes,
+                    place,
+                    kept,
+                    gross,
+                    vat,
+                    each.country());
+        }
     }
 
     // What can be seen from outside.

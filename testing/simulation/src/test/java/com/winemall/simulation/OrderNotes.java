@@ -2,12 +2,14 @@ package com.winemall.simulation;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ReturnReason;
+import com.winemall.order.backoffice.statement.Booking;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
@@ -63,11 +65,13 @@ final class OrderNotes {
 
     long refundedByHand;
 
-    /// What was paid for, for which place, and when. These are null until the payment.
+    /// What was paid for, and for which place. These are null until the payment.
     Goods bought;
 
     Place paidFor;
-    Instant paidAt;
+
+    /// The order's bookings after the last action.
+    List<Booking> booked = List.of();
 
     /// For how long the customer could act in each status of the order.
     final Map<OrderStatus, Duration> timeToAct = new EnumMap<>(OrderStatus.class);
@@ -87,12 +91,10 @@ final class OrderNotes {
         if (bought == null && order.status().isPaid()) {
             bought = new Goods(this, kept, takenOutByShop);
             paidFor = Place.of(order);
-            paidAt = order.updatedAt();
         } else if (bought != null && order.awaitsPayment()) {
             // The payment was a mistake, so the cellar puts the bottles back.
             bought = null;
             paidFor = null;
-            paidAt = null;
             box = null;
             promisedUntil.remove(OrderStatus.READY);
         }

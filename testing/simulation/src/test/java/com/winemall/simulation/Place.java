@@ -5,17 +5,30 @@ import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
 import com.winemall.settings.DeliveryZone;
 import com.winemall.settings.Tariff;
+import com.winemall.settings.ZoneVat;
+import com.winemall.settings.ZoneVat.Kind;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/// Where the [SimulatedShop] hands an order over, with the prices that the merchant advertises.
+/// Where the [SimulatedShop] hands an order over, with the prices and the VAT of that place.
 enum Place {
     STORE("pick-up", Fulfilment.pickup(World.STORE.id())),
     SEOUL("delivery to Seoul", World.TO_ADDRESS),
     JEJU(
             "delivery to Jeju",
-            Fulfilment.delivery(new Fulfilment.Address("Kim", "010", "63122", "Jeju", null, "KR")));
+            Fulfilment.delivery(new Fulfilment.Address("Kim", "010", "63122", "Jeju", null, "KR"))),
+    BERLIN(
+            "delivery to Berlin",
+            Fulfilment.delivery(
+                    new Fulfilment.Address("Kim", "010", "10115", "Berlin", null, "DE"))),
+    TOKYO(
+            "delivery to Tokyo",
+            Fulfilment.delivery(
+                    new Fulfilment.Address("Kim", "010", "100-0001", "Tokyo", null, "JP")));
+
+    static final List<Place> ADDRESSES = List.of(SEOUL, JEJU, BERLIN, TOKYO);
 
     static final Tariff TARIFF =
             new Tariff(
@@ -34,7 +47,9 @@ enum Place {
                                             new DeliveryPrice(2, 6_000),
                                             new DeliveryPrice(6, 9_000),
                                             new DeliveryPrice(null, Place.COST_MAX)),
-                                    600_000L)));
+                                    600_000L),
+                            abroad("DE", new ZoneVat(Kind.OWN_RATE, BigDecimal.valueOf(19))),
+                            abroad("JP", new ZoneVat(Kind.EXPORT, null))));
 
     static final long COST_MAX = 14_000;
 
@@ -46,6 +61,25 @@ enum Place {
     Place(String label, Fulfilment way) {
         this.label = label;
         this.way = way;
+    }
+
+    /// These zones differ from the mainland only in their VAT.
+    private static DeliveryZone abroad(String country, ZoneVat vat) {
+        var prices = List.of(new DeliveryPrice(null, 3_000));
+        return new DeliveryZone(country, List.of(country), List.of(), prices, 150_000L, vat);
+    }
+
+    /// Returns the country whose VAT applies.
+    String country() {
+        return way.address() == null ? "KR" : way.address().country();
+    }
+
+    BigDecimal vatPercent() {
+        return switch (this) {
+            case STORE, SEOUL, JEJU -> BigDecimal.TEN;
+            case BERLIN -> BigDecimal.valueOf(19);
+            case TOKYO -> BigDecimal.ZERO;
+        };
     }
 
     static Place of(Order order) {
@@ -64,7 +98,7 @@ enum Place {
         }
         return switch (this) {
             case STORE -> 0;
-            case SEOUL -> counted.listPrice() >= 150_000 ? 0 : 3_000;
+            case SEOUL, BERLIN, TOKYO -> counted.listPrice() >= 150_000 ? 0 : 3_000;
             case JEJU ->
                     counted.listPrice() >= 600_000
                             ? 0

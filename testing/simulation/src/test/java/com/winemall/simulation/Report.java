@@ -22,7 +22,7 @@ record Report(int orders, long returned, Map<AmountBreakdown.Subject, Booking.Li
         return new Report(
                 bookings.stream().mapToInt(it -> it.kind().ordersPaid()).sum(),
                 -bookings.stream()
-                        .filter(it -> it.kind().ordersPaid() == 0)
+                        .filter(it -> it.kind().isReturn())
                         .mapToLong(Booking::amount)
                         .sum(),
                 sums);

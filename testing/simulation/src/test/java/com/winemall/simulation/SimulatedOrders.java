@@ -19,6 +19,7 @@ import com.winemall.order.orders.core.adjustments.AdjustmentId;
 import com.winemall.order.orders.core.billing.LineItem;
 import com.winemall.order.orders.core.deadlines.ClosedDays;
 import com.winemall.order.orders.core.deadlines.PaymentExtension;
+import com.winemall.order.orders.core.fulfilment.DestinationChange;
 import com.winemall.order.orders.core.offlinepayments.WithdrawnPayment;
 import com.winemall.order.orders.core.payments.Charge;
 import com.winemall.order.orders.core.payments.Payment;
@@ -76,6 +77,7 @@ final class SimulatedOrders implements SimulatedService {
     private final Map<ProductId, ShortageChanged> shortages = new HashMap<>();
     private final List<ReturnedMoney> ledger = new ArrayList<>();
     private final List<WithdrawnPayment> withdrawnPayments = new ArrayList<>();
+    private final List<DestinationChange> destinationChanges = new ArrayList<>();
 
     /// Replace the `dueAt` of payments and refunds, by their ids, until these change.
     private final Map<Object, Instant> leases = new HashMap<>();
@@ -400,6 +402,7 @@ final class SimulatedOrders implements SimulatedService {
         batch.changedWithdrawals().forEach(it -> withdrawals.put(it.id(), it));
         ledger.addAll(batch.returnedMoney());
         withdrawnPayments.addAll(batch.withdrawnPayments());
+        destinationChanges.addAll(batch.destinationChanges());
         batch.events().forEach(mailer);
         Stream.concat(batch.events().stream(), batch.updates().stream())
                 .forEach(it -> listener.accept(it.orderId(), it));
@@ -472,6 +475,13 @@ final class SimulatedOrders implements SimulatedService {
 
     List<WithdrawnPayment> withdrawnPaymentsOf(OrderId id) {
         return withdrawnPayments.stream().filter(it -> it.orderId().equals(id)).toList();
+    }
+
+    /// Returns the changes of an order's destination since the payment that was made at this time.
+    List<DestinationChange> destinationChangesOf(OrderId id, Instant paidAt) {
+        return destinationChanges.stream()
+                .filter(it -> it.orderId().equals(id) && it.paidAt().equals(paidAt))
+                .toList();
     }
 
     List<Withdrawal> withdrawalsOf(OrderId id) {

@@ -364,25 +364,34 @@ final class SimulatedShop {
 
     /// Call it only for an order that was paid.
     List<Booking> bookingsOf(OrderNotes of) {
+        var paidAt = orders.paymentOf(of.id).capturedAt();
         return SimulatedStatement.bookingsOf(
                 orders.get(of.id),
-                of.paidAt,
+                orders.paymentOf(of.id),
                 paid(of),
                 orders.adjustmentsOf(of.id),
-                orders.ledgerOf(of.id));
+                orders.ledgerOf(of.id),
+                orders.destinationChangesOf(of.id, paidAt));
+    }
+
+    /// Returns the bookings of all payments of an order, which need not be paid.
+    List<Booking> allBookingsOf(OrderNotes of) {
+        var withdrawn =
+                orders.withdrawnPaymentsOf(of.id).stream()
+                        .flatMap(it ->
+                                SimulatedStatement.bookingsOf(
+                                        orders.get(of.id),
+                                        it,
+                                        orders.destinationChangesOf(of.id, it.paidAt()))
+                                        .stream());
+        return Stream.concat(
+                        withdrawn, of.bought == null ? Stream.empty() : bookingsOf(of).stream())
+                .toList();
     }
 
     /// Returns what the report of sales has for an order, which need not be paid.
     Report reportOf(OrderNotes of) {
-        var withdrawn =
-                orders.withdrawnPaymentsOf(of.id).stream()
-                        .flatMap(it ->
-                                SimulatedStatement.bookingsOf(orders.get(of.id), it).stream());
-        return Report.of(
-                Stream.concat(
-                                withdrawn,
-                                of.bought == null ? Stream.empty() : bookingsOf(of).stream())
-                        .toList());
+        return Report.of(allBookingsOf(of));
     }
 
     /// Returns whether the order's bottles have left the stock, and are still in the store.

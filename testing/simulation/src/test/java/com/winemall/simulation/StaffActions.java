@@ -19,6 +19,7 @@ import com.winemall.order.orders.core.adjustments.AdjustOrder.AmountFor;
 import com.winemall.order.orders.core.adjustments.AdjustOrder.Outcome.Adjusted;
 import com.winemall.order.orders.core.deadlines.ExtensionRules;
 import com.winemall.order.orders.core.fulfilment.FulfilmentHold;
+import com.winemall.order.orders.core.fulfilment.FulfilmentRules;
 import com.winemall.order.orders.core.fulfilment.FulfilmentRules.Outcome.Done;
 import com.winemall.order.orders.core.fulfilment.Shipment;
 import com.winemall.order.orders.core.returns.ReplacementRules;
@@ -46,6 +47,7 @@ final class StaffActions {
 
     static final List<Action> ALL =
             List.of(
+                    new Action("redirect", 4, in(PREPARING), StaffActions::redirect),
                     new Action("print a slip", 4, in(PREPARING), StaffActions::printSlip),
                     new Action("pack", 6, in(PREPARING, READY), StaffActions::pack),
                     new Action(
@@ -118,6 +120,16 @@ final class StaffActions {
     private StaffActions() {}
 
     // The cellar.
+
+    /// Only staff can send a paid order to another country.
+    private static void redirect(Turn turn) {
+        var place = turn.oneOf(Place.ADDRESSES);
+        if (place != Place.of(turn.order())
+                && turn.change(it -> it.box().changeAddress(place.way, true))
+                        instanceof FulfilmentRules.Outcome.Done) {
+            turn.tell("Staff change the address of %s, for %s.", turn.notes(), place);
+        }
+    }
 
     private static void printSlip(Turn turn) {
         if (turn.order().status() == PREPARING && turn.notes().box == null) {

@@ -37,7 +37,7 @@ record SalesFigures(
                 lines.stream().mapToLong(Booking.Line::bottles).sum(),
                 lines.stream().mapToLong(Booking.Line::discount).sum(),
                 isPayment ? gross : 0,
-                isPayment ? 0 : -gross,
+                kind.isReturn() ? -gross : 0,
                 gross,
                 vat,
                 gross - vat);

@@ -72,6 +72,14 @@ public record Booking(
                 case REFUND, REFUND_BY_STAFF, CHARGEBACK, REVERSAL, REBOOKING -> 0;
             };
         }
+
+        /// Returns whether it is a refund or a chargeback, or reverses one.
+        public boolean isReturn() {
+            return switch (this) {
+                case REFUND, REFUND_BY_STAFF, CHARGEBACK -> true;
+                case PAYMENT, CORRECTION, REVERSAL, REBOOKING -> false;
+            };
+        }
     }
 
     /// @param vat may be a minor unit although the amount is 0, because the VAT of an order is

@@ -6,6 +6,7 @@ import static com.winemall.order.backoffice.workbooks.ColumnHeading.BUYER;
 import static com.winemall.order.backoffice.workbooks.ColumnHeading.COUNTRY;
 import static com.winemall.order.backoffice.workbooks.ColumnHeading.CURRENCY;
 import static com.winemall.order.backoffice.workbooks.ColumnHeading.DISCOUNT;
+import static com.winemall.order.backoffice.workbooks.ColumnHeading.EXPORT;
 import static com.winemall.order.backoffice.workbooks.ColumnHeading.GROSS;
 import static com.winemall.order.backoffice.workbooks.ColumnHeading.KIND;
 import static com.winemall.order.backoffice.workbooks.ColumnHeading.MEANS;
@@ -52,7 +53,8 @@ public record LedgerSheets(Ledger ledger, StaffWorkbook file) {
                         ORDER_ID,
                         REFERENCE,
                         PAYMENT_METHOD,
-                        COUNTRY));
+                        COUNTRY,
+                        EXPORT));
         for (var batch : ledger.batches()) {
             file.names().lookUpBuyers(batch.stream().map(Booking::customerId));
             for (var it : batch.stream().filter(booking -> booking.amount() != 0).toList()) {
@@ -69,13 +71,17 @@ public record LedgerSheets(Ledger ledger, StaffWorkbook file) {
                         it.orderId(),
                         it.reference(),
                         file.words().of(it.method()),
-                        it.country());
+                        it.country(),
+                        file.words().export(it.isExport()));
                 sums.merge(it.kind(), new Sum(it.amount(), it.vat()), Sum::plus);
             }
         }
         file.sheet("sheet.sums", List.of(KIND, NET, VAT, GROSS, CURRENCY));
         for (var kind : Kind.values()) {
-            sum(nameOf(kind), sums.getOrDefault(kind, Sum.ZERO));
+            boolean isRare = kind == Kind.REVERSAL || kind == Kind.REBOOKING;
+            if (!isRare || sums.containsKey(kind)) {
+                sum(nameOf(kind), sums.getOrDefault(kind, Sum.ZERO));
+            }
         }
         sum(file.words().of("cell.total"), sums.values().stream().reduce(Sum.ZERO, Sum::plus));
     }
@@ -127,7 +133,8 @@ public record LedgerSheets(Ledger ledger, StaffWorkbook file) {
                         GROSS,
                         VAT_RATE,
                         ORDER_ID,
-                        COUNTRY));
+                        COUNTRY,
+                        EXPORT));
         for (var batch : ledger.batches()) {
             file.names().lookUpBuyers(batch.stream().map(Booking::customerId));
             file.names()
@@ -163,7 +170,8 @@ public record LedgerSheets(Ledger ledger, StaffWorkbook file) {
                 file.money(line.amount()),
                 booking.vatPercent(),
                 booking.orderId(),
-                booking.country());
+                booking.country(),
+                file.words().export(booking.isExport()));
     }
 
     public String nameOf(AmountBreakdown.Subject subject) {

@@ -18,7 +18,6 @@ import com.winemall.spreadsheets.DateRange;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -64,23 +63,51 @@ public class MoneyMovements {
 
     private static final String IN_DAYS = "at >= :start and at < :end";
 
+    /// A rebooking moves no money, so it is only in the ledger, and in no sum.
+    private static final String REBOOKINGS =
+            """
+            select at, order_id, kind
+            from destination_change
+            join payment using (order_id)
+            join customer_order on id = order_id
+            cross join unnest(array['REVERSAL', 'REBOOKING']) as kind
+            where is_rebooked and test = :test
+            """;
+
+    /// The rows of an [EntryRow] about the payment that was made at a given time.
+    private static final String DESTINATION_CHANGES =
+            """
+            select number, at, null::text as kind, 0::bigint as amount, is_rebooked as rebooked,
+                   jsonb_build_object('country', country, 'vatPercent', vat_percent,
+                                      'isExport', is_export) as former
+            from destination_change
+            where order_id = customer_order.id and paid_at = %s
+            """;
+
     /// One statement reads an order with its adjustments, so that they fit together. Each payment
-    /// that was withdrawn is a further row.
+    /// that was withdrawn is a further row, and comes first. An offline payment has no reference,
+    /// even if the provider has one for another attempt.
     private static final String PAID_ORDERS =
             """
             select customer_order.id, customer_id, sale_id, customer_order.status, lines,
-                   subtotal, discount, delivery_cost, kept_for_box, vat_percent, captured_at,
-                   %s as paid, reference, way, fulfilment -> 'address' ->> 'country' as country,
+                   subtotal, discount, delivery_cost, kept_for_box, vat_percent, is_export,
+                   captured_at, %s as paid,
+                   case when way = 'PROVIDER' then reference end as reference, way,
+                   coalesce(fulfilment -> 'address' ->> 'country', erased_country) as country,
                    (select jsonb_agg(jsonb_build_object('before', bill_before, 'after', bill_after,
                                                         'amount', amount)
                                      order by order_version, id)
                     from order_reduction
                     where order_id = customer_order.id
                       and (amount > 0 or retained > 0 or requested_at > captured_at)) as reductions,
-                   (select jsonb_agg(jsonb_build_object('at', at, 'kind', kind, 'amount', amount)
-                                     order by at, kind <> 'CORRECTION', amount)
-                    from returned_money
-                    where order_id = customer_order.id and amount <> 0) as returned
+                   (select jsonb_agg(to_jsonb(entry) - 'number'
+                                     order by number nulls first, at, kind <> 'CORRECTION', amount)
+                    from (%s
+                          union all
+                          select number, at, kind, amount, false, null
+                          from returned_money
+                          where order_id = customer_order.id and amount <> 0) as entry) as entries,
+                   null::timestamptz as withdrawn_at
             from customer_order
             join payment on payment.order_id = customer_order.id
             left join refund on refund.id = customer_order.id
@@ -88,14 +115,21 @@ public class MoneyMovements {
             union all
             select id, customer_id, sale_id, 'NOTPAYED', bill -> 'lines',
                    (bill ->> 'subtotal')::bigint, (bill ->> 'discount')::bigint,
-                   (bill ->> 'deliveryCost')::bigint, 0, vat_percent, paid_at,
-                   amount, null, way, country, null,
-                   jsonb_build_array(jsonb_build_object('at', withdrawn_at, 'kind', 'CORRECTION',
-                                                        'amount', amount))
-            from withdrawn_payment join customer_order on id = order_id
+                   (bill ->> 'deliveryCost')::bigint, 0, withdrawn.vat_percent, withdrawn.is_export,
+                   paid_at, amount, null, way, country, null,
+                   (select jsonb_agg(to_jsonb(entry) - 'number' order by number nulls last)
+                    from (%s
+                          union all
+                          select null, withdrawn_at, 'CORRECTION', amount, false, null) as entry),
+                   withdrawn_at
+            from withdrawn_payment as withdrawn join customer_order on id = order_id
             where order_id = any(:ids::uuid[])
+            order by withdrawn_at nulls last
             """
-                    .formatted(PAID);
+                    .formatted(
+                            PAID,
+                            DESTINATION_CHANGES.formatted("payment.captured_at"),
+                            DESTINATION_CHANGES.formatted("withdrawn.paid_at"));
 
     /// The entries of an order that has no payment are listed in a trial and in a live shop.
     private static final String RECORDED =
@@ -140,13 +174,16 @@ public class MoneyMovements {
         var keys =
                 select(
                                 """
-                                select distinct at, movement.order_id, kind
-                                %s join customer_order on customer_order.id = movement.order_id
-                                where %s and (movement.amount <> 0
-                                              or kind = 'PAYMENT' and replaces is null and customer_order.status <> 'CANCELLED')
-                                order by at, movement.order_id, kind
+                                select at, order_id, kind
+                                from (select at, movement.order_id, kind
+                                      %1$s join customer_order on customer_order.id = movement.order_id
+                                      where %2$s and (movement.amount <> 0
+                                                      or kind = 'PAYMENT' and replaces is null and customer_order.status <> 'CANCELLED')
+                                      union
+                                      %3$s and %2$s) as booking
+                                order by at, order_id, kind <> 'REVERSAL', kind
                                 """
-                                        .formatted(MOVEMENTS, condition),
+                                        .formatted(MOVEMENTS, condition, REBOOKINGS),
                                 days)
                         .param("sale", sale == null ? null : sale.value())
                         .query((row, _) ->
@@ -185,13 +222,10 @@ public class MoneyMovements {
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
-    /// Returns all bookings of these orders, whose payments must have been captured. Those of one
-    /// order are in the order in which they were booked.
+    /// Returns all bookings of these orders. Those of one order have the oldest first, and a later
+    /// call only adds to them.
     public List<Booking> bookingsOf(Set<OrderId> ids) {
-        return paidOrders(ids).stream()
-                .sorted(Comparator.comparing(PaidOrder::paidAt))
-                .flatMap(it -> it.bookings().stream())
-                .toList();
+        return paidOrders(ids).stream().flatMap(it -> it.bookings().stream()).toList();
     }
 
     private List<PaidOrder> paidOrders(Set<OrderId> ids) {
@@ -214,15 +248,18 @@ public class MoneyMovements {
                         row.getLong("discount"),
                         row.getLong("delivery_cost")),
                 row.getLong("kept_for_box"),
-                row.getString("country"),
-                row.getBigDecimal("vat_percent"),
-                // A payment without a time of capture is in no statement, but its returns are.
-                Objects.requireNonNullElse(instantOrNull(row, "captured_at"), Instant.EPOCH),
+                new PaidOrder.Destination(
+                        row.getString("country"),
+                        row.getBigDecimal("vat_percent"),
+                        row.getBoolean("is_export")),
+                instantOrNull(row, "captured_at"),
                 row.getLong("paid"),
                 row.getString("reference"),
                 PaymentMethod.valueOf(row.getString("way")),
                 listOf(row.getString("reductions"), PaidOrder.Adjusted[].class),
-                listOf(row.getString("returned"), PaidOrder.Returned[].class));
+                listOf(row.getString("entries"), EntryRow[].class).stream()
+                        .map(EntryRow::entry)
+                        .toList());
     }
 
     private static <T> List<T> listOf(@Nullable String json, Class<T[]> type) {
@@ -267,6 +304,21 @@ public class MoneyMovements {
                 .param("start", utc(Objects.requireNonNullElse(days.start(), Instant.EPOCH)))
                 .param("end", utc(Objects.requireNonNullElse(days.end(), FAR_FUTURE)))
                 .param("test", mode.get().test());
+    }
+
+    /// A row of `returned_money`, which has a kind, or else one of `destination_change`.
+    record EntryRow(
+            Instant at,
+            Booking.@Nullable Kind kind,
+            long amount,
+            PaidOrder.@Nullable Destination former,
+            boolean rebooked) {
+
+        PaidOrder.Entry entry() {
+            return kind == null
+                    ? new PaidOrder.Moved(at, Objects.requireNonNull(former), rebooked)
+                    : new PaidOrder.Returned(at, kind, amount);
+        }
     }
 
     /// The sums of the statement, in minor units.

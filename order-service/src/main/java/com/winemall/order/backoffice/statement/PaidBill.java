@@ -9,23 +9,28 @@ import java.util.List;
 /// bills before and after its adjustment.
 ///
 /// @param payment has the amount that was charged
-/// @param refunds that are due, whether or not the provider has made them
+/// @param refunds that are due, whether or not the provider has made them, the oldest first
 record PaidBill(AmountBreakdown payment, List<AmountBreakdown> refunds) {
 
     static PaidBill of(PaidOrder order) {
         var payment = AmountBreakdown.of(order.billAsPaid()).withTotal(order.paid());
         List<AmountBreakdown> refunds = new ArrayList<>();
+        int withWines = 0;
         for (var adjustment : order.adjustments()) {
             if (adjustment.amount() > 0) {
                 var taken =
                         AmountBreakdown.of(adjustment.before())
                                 .minus(AmountBreakdown.of(adjustment.after()));
                 refunds.add(taken.minus(taken.inProportion(taken.total() - adjustment.amount())));
+                if (adjustment.before().bottles().count() > 0) {
+                    withWines = refunds.size();
+                }
             }
         }
         if (order.isEnded()) {
             var rest = refunds.stream().reduce(payment, AmountBreakdown::minus);
-            refunds.add(rest.minus(AmountBreakdown.of(DELIVERY, 0, order.keptForBox())));
+            // It comes before the later refunds of the delivery, which may have the same amount.
+            refunds.add(withWines, rest.minus(AmountBreakdown.of(DELIVERY, 0, order.keptForBox())));
         }
         return new PaidBill(payment, refunds);
     }

@@ -1,5 +1,7 @@
 package com.winemall.order.backoffice.statement;
 
+import static com.winemall.order.backoffice.statement.AmountBreakdown.NONE;
+
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PaymentMethod;
@@ -10,7 +12,6 @@ import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -18,9 +19,11 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param bill as it is now, after all adjustments
 /// @param keptForBox what an order that has ended still pays for the delivery of its box
+/// @param destination as it is now
+/// @param paidAt null if the shop knows of no capture. Only what was returned is booked then.
 /// @param paid what the customer has paid, in minor units
 /// @param adjustments since the payment, the oldest first
-/// @param returns the oldest first
+/// @param entries the oldest first
 record PaidOrder(
         OrderId id,
         CustomerId customerId,
@@ -28,78 +31,49 @@ record PaidOrder(
         boolean isEnded,
         Bill bill,
         long keptForBox,
-        @Nullable String country,
-        @Nullable BigDecimal vatPercent,
-        Instant paidAt,
+        Destination destination,
+        @Nullable Instant paidAt,
         long paid,
         @Nullable String reference,
         PaymentMethod method,
         List<Adjusted> adjustments,
-        List<Returned> returns) {
+        List<Entry> entries) {
 
-    /// Returns the payment and each return, with the amounts that the statement has for them.
+    /// Returns the payment and what has followed it, with the amounts that the statement has for
+    /// them. Whatever happens to the order later only adds to this list.
     List<Booking> bookings() {
         var paidBill = PaidBill.of(this);
         var kept = paidBill.payment();
-        List<Booking> bookings =
-                new ArrayList<>(List.of(booking(paidAt, Kind.PAYMENT, AmountBreakdown.NONE, kept)));
-        List<AmountBreakdown> due = new ArrayList<>(paidBill.refunds());
-        List<AmountBreakdown> made = new ArrayList<>();
-        var corrected = AmountBreakdown.NONE;
-        for (var money : returns) {
-            AmountBreakdown split;
-            if (money.kind() == Kind.CORRECTION) {
-                corrected = kept;
-                split = kept.withTotal(money.amount()).negated();
-            } else if (money.kind() == Kind.PAYMENT) {
-                split = paidAgain(corrected, -money.amount(), due);
-            } else if (money.amount() > 0) {
-                split = returned(money, kept, due);
-                made.addFirst(split);
-                split = split.negated();
-            } else {
-                // A refund has failed after all, or a lost dispute was won.
-                split =
-                        take(made, -money.amount())
-                                .orElseGet(() -> paidBill.payment().inProportion(-money.amount()));
-                due.addFirst(split);
+        var destinations = destinations().iterator();
+        var to = destinations.next();
+        List<Booking> bookings = new ArrayList<>();
+        if (paidAt != null) {
+            bookings.add(booking(paidAt, Kind.PAYMENT, to, NONE, kept));
+        }
+        var splits = new ReturnSplits(paidBill);
+        for (var entry : entries) {
+            switch (entry) {
+                case Returned money -> {
+                    var after = kept.plus(splits.of(money, kept));
+                    bookings.add(booking(money.at(), money.kind(), to, kept, after));
+                    kept = after;
+                }
+                case Moved moved -> {
+                    to = destinations.next();
+                    if (moved.isRebooked()) {
+                        bookings.add(booking(moved.at(), Kind.REVERSAL, moved.from(), kept, NONE));
+                        bookings.add(booking(moved.at(), Kind.REBOOKING, to, NONE, kept));
+                    }
+                }
             }
-            var after = kept.plus(split);
-            bookings.add(booking(money.at(), money.kind(), kept, after));
-            kept = after;
         }
         return bookings;
     }
 
-    /// The last of an order's money takes all its units with it. Otherwise a refund is known by its
-    /// amount, and a chargeback of a part lowers everything in proportion.
-    private static AmountBreakdown returned(
-            Returned money, AmountBreakdown kept, List<AmountBreakdown> due) {
-        var refund =
-                money.kind() == Kind.CHARGEBACK
-                        ? Optional.<AmountBreakdown>empty()
-                        : take(due, money.amount());
-        return money.amount() >= kept.total()
-                ? kept.withTotal(money.amount())
-                : refund.orElseGet(() -> kept.inProportion(money.amount()));
-    }
-
-    /// Returns what a correction took back, without the refunds that were set off since. These are
-    /// the oldest ones that are due, and they are removed.
-    private static AmountBreakdown paidAgain(
-            AmountBreakdown corrected, long amount, List<AmountBreakdown> due) {
-        var rest = corrected;
-        while (rest.total() > amount && !due.isEmpty()) {
-            rest = rest.minus(due.removeFirst());
-        }
-        return rest.withTotal(amount);
-    }
-
-    /// Removes and returns the first split with this total.
-    private static Optional<AmountBreakdown> take(List<AmountBreakdown> splits, long total) {
-        var found = splits.stream().filter(it -> it.total() == total).findFirst();
-        found.ifPresent(splits::remove);
-        return found;
+    /// Returns each destination that the order has had since its payment, the first one first.
+    private List<Destination> destinations() {
+        var former = entries.stream().filter(Moved.class::isInstance).map(Moved.class::cast);
+        return Stream.concat(former.map(Moved::from), Stream.of(destination)).toList();
     }
 
     /// An order that has ended keeps its last bill. Its later adjustments have no wines, because
@@ -107,16 +81,17 @@ record PaidOrder(
     Bill billAsPaid() {
         return adjustments.stream()
                 .map(Adjusted::before)
-                .filter(it -> it.subtotal() > 0)
+                .filter(it -> it.bottles().count() > 0)
                 .findFirst()
                 .orElse(bill);
     }
 
     /// Returns the difference between two states of what the shop keeps. VAT is rounded only for
     /// the states, so the VAT of an order's bookings always adds up to that of its last state.
-    private Booking booking(Instant at, Kind kind, AmountBreakdown before, AmountBreakdown after) {
-        var vatBefore = new IncludedVat(vatPercent);
-        var vatAfter = new IncludedVat(vatPercent);
+    private Booking booking(
+            Instant at, Kind kind, Destination to, AmountBreakdown before, AmountBreakdown after) {
+        var vatBefore = new IncludedVat(to.vatPercent());
+        var vatAfter = new IncludedVat(to.vatPercent());
         var moved = after.minus(before);
         List<Booking.Line> changed = new ArrayList<>();
         for (var subject : subjects()) {
@@ -128,7 +103,17 @@ record PaidOrder(
             }
         }
         return new Booking(
-                at, kind, id, customerId, saleId, reference, method, country, vatPercent, false, changed);
+                at,
+                kind,
+                id,
+                customerId,
+                saleId,
+                reference,
+                method,
+                to.country(),
+                to.vatPercent(),
+                to.isExport(),
+                changed);
     }
 
     /// A line keeps its place when its units are refunded. So this list never changes, and neither
@@ -146,8 +131,21 @@ record PaidOrder(
     /// The money of a `Reduction`, whose fields have the same names.
     record Adjusted(Bill before, Bill after, long amount) {}
 
+    /// Where the order goes, and the VAT of that place. The fields are those of a [Booking].
+    record Destination(
+            @Nullable String country, @Nullable BigDecimal vatPercent, boolean isExport) {}
+
+    /// What has happened to the order after its payment.
+    sealed interface Entry {
+
+        Instant at();
+    }
+
+    /// A row of `destination_change`.
+    record Moved(Instant at, Destination from, boolean isRebooked) implements Entry {}
+
     /// A row of `returned_money`.
     ///
     /// @param amount in minor units; negative if the money came back to the shop
-    record Returned(Instant at, Kind kind, long amount) {}
+    record Returned(Instant at, Kind kind, long amount) implements Entry {}
 }

@@ -38,7 +38,8 @@ class StatementController {
                     The workbook covers at most a year. It lists each payment, refund, refund that
                     staff paid, and chargeback on the day that its money moved, with net, VAT,
                     gross, the country of the delivery address and the payment method. It also has
-                    their sums, their lines, and the money that staff have recorded.
+                    their sums, their lines, and the money that staff have recorded. A paid order
+                    whose country or rate has changed has a reversal and a rebooking on that day.
                     """)
     @RolesAllowed({"SUPPORT", "ACCOUNTING"})
     @GetMapping(path = "/api/payments/statement", produces = XlsxWriter.TYPE)

@@ -10,6 +10,7 @@ import com.winemall.order.orders.core.fulfilment.FulfilmentHold;
 import com.winemall.settings.Languages;
 import com.winemall.settings.Messages;
 import jakarta.servlet.http.HttpServletRequest;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 
 /// The words of a workbook in the language of its reader.
@@ -50,6 +51,11 @@ public record WorkbookTexts(Language language) {
 
     public String of(PaymentMethod value) {
         return of("method." + value.name());
+    }
+
+    /// Returns the cell that marks an export, which is empty for other orders.
+    public @Nullable String export(boolean isExport) {
+        return isExport ? of("cell.export") : null;
     }
 
     /// Returns the name of a row that has the cost of delivery in place of a wine.

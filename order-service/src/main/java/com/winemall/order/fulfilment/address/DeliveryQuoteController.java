@@ -59,6 +59,7 @@ class DeliveryQuoteController {
     @PostMapping("/api/addresses/quotes")
     DeliveryQuote quote(@Nullable Caller caller, @Valid @RequestBody DeliveryQuery body) {
         var today = rateAt(body);
+        var export = isExport(body) ? Boolean.TRUE : null;
         var id = body.orderId();
         if (id != null) {
             if (caller == null) {
@@ -68,14 +69,21 @@ class DeliveryQuoteController {
             var order = OrderAccess.asCustomer(orders, caller, id);
             var rate = order.conditions().rateInZoneOf(today);
             return new DeliveryQuote(
-                    FulfilmentRules.deliveryCostAlone(order, rate), rate.freeFrom());
+                    FulfilmentRules.deliveryCostAlone(order, rate), rate.freeFrom(), export);
         }
         if (body.bottles() == null || body.subtotal() == null) {
             throw ProblemException.invalid(
                     "orderId", "must be given unless bottles and subtotal are");
         }
         return new DeliveryQuote(
-                today.costOf(new Bottles(body.bottles()), body.subtotal()), today.freeFrom());
+                today.costOf(new Bottles(body.bottles()), body.subtotal()),
+                today.freeFrom(),
+                export);
+    }
+
+    private boolean isExport(DeliveryQuery place) {
+        var current = settings.get();
+        return current.vatRateAt(place.countryIn(current), place.postalCodeOrEmpty()).isExport();
     }
 
     private DeliveryRate rateAt(DeliveryQuery place) {
@@ -85,9 +93,7 @@ class DeliveryQuoteController {
         }
         return current.fulfilment()
                 .tariff()
-                .rateAt(
-                        Objects.requireNonNullElse(place.country(), current.law().country()),
-                        Objects.requireNonNullElse(place.postalCode(), ""))
+                .rateAt(place.countryIn(current), place.postalCodeOrEmpty())
                 .orElseThrow(NewFulfilment::countryNotServed);
     }
 
@@ -100,8 +106,19 @@ class DeliveryQuoteController {
             @Nullable @Size(max = 20) String postalCode,
             @Nullable @Min(0) @Max(1_000_000) Integer bottles,
             @Nullable @Min(0) Long subtotal,
-            @Nullable UUID orderId) {}
+            @Nullable UUID orderId) {
+
+        private String countryIn(OrderSettings shop) {
+            return Objects.requireNonNullElse(country, shop.law().country());
+        }
+
+        private String postalCodeOrEmpty() {
+            return Objects.requireNonNullElse(postalCode, "");
+        }
+    }
 
     /// Both amounts are in minor units.
-    record DeliveryQuote(long cost, @Nullable Long freeFrom) {}
+    ///
+    /// @param export true if an order to this place is an export without VAT; else absent
+    record DeliveryQuote(long cost, @Nullable Long freeFrom, @Nullable Boolean export) {}
 }

@@ -20,6 +20,7 @@ import com.winemall.order.orders.core.placement.Checkout;
 import com.winemall.order.orders.core.placement.Conditions;
 import com.winemall.order.orders.core.placement.OrderOrigin;
 import com.winemall.order.orders.core.placement.Placement;
+import com.winemall.order.orders.core.placement.VatRate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -104,6 +105,11 @@ public final class Order {
 
     @Internal
     public void setDeliveryRate(DeliveryRate rate) {
+        revision.edit().conditions = conditions().with(rate);
+    }
+
+    @Internal
+    public void setVatRate(VatRate rate) {
         revision.edit().conditions = conditions().with(rate);
     }
 
@@ -218,6 +224,7 @@ public final class Order {
         var was = state.cancellation;
         revision.edit(Change.INTERNAL).cancellation =
                 was == null ? null : new Cancellation(was.reason(), null);
+        revision.edit(Change.INTERNAL).erasedCountry = handover().country();
         revision.edit(Change.INTERNAL).fulfilment = null;
     }
 

@@ -6,6 +6,7 @@ import com.winemall.contracts.product.ProductCommand.ExtendHold;
 import com.winemall.order.orders.core.adjustments.Adjustment;
 import com.winemall.order.orders.core.deadlines.ClosedDays;
 import com.winemall.order.orders.core.deadlines.PaymentExtension;
+import com.winemall.order.orders.core.fulfilment.DestinationChange;
 import com.winemall.order.orders.core.offlinepayments.WithdrawnPayment;
 import com.winemall.order.orders.core.payments.Payment;
 import com.winemall.order.orders.core.payments.PaymentRequest;
@@ -55,6 +56,7 @@ public final class OrderBatch {
     @Internal public final List<Order> paid = new ArrayList<>();
     final List<Order> undone = new ArrayList<>();
     @Internal public final List<WithdrawnPayment> withdrawnPayments = new ArrayList<>();
+    @Internal public final List<DestinationChange> destinationChanges = new ArrayList<>();
     @Internal public final Map<OrderId, SecondPayment> secondPayments = new LinkedHashMap<>();
     private final List<ReturnedMoney> returnedMoney = new ArrayList<>();
     private final List<Order> partlyReturned = new ArrayList<>();
@@ -239,6 +241,10 @@ public final class OrderBatch {
 
     public List<WithdrawnPayment> withdrawnPayments() {
         return withdrawnPayments;
+    }
+
+    public List<DestinationChange> destinationChanges() {
+        return destinationChanges;
     }
 
     public List<SecondPayment> secondPayments() {

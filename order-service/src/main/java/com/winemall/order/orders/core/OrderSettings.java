@@ -6,6 +6,7 @@ import com.winemall.order.orders.core.fulfilment.FulfilmentSettings;
 import com.winemall.order.orders.core.payments.PaymentMode;
 import com.winemall.order.orders.core.payments.PaymentSettings;
 import com.winemall.order.orders.core.placement.Conditions;
+import com.winemall.order.orders.core.placement.VatRate;
 import com.winemall.settings.ConsumerLaw;
 import com.winemall.settings.TimesToPay;
 import com.winemall.settings.Vat;
@@ -26,8 +27,20 @@ public record OrderSettings(
     Conditions conditions(@Nullable Fulfilment wanted) {
         return new Conditions(
                 fulfilment.rateTo(wanted).orElseGet(this::homeRate),
-                vat.percent(),
+                vatRateAt(wanted),
                 law.withdrawalDays());
+    }
+
+    /// Returns today's VAT for an order with this choice.
+    public VatRate vatRateAt(@Nullable Fulfilment wanted) {
+        var address = wanted == null ? null : wanted.address();
+        return address == null
+                ? VatRate.in(null, vat)
+                : vatRateAt(address.country(), address.postalCode());
+    }
+
+    public VatRate vatRateAt(String country, String postalCode) {
+        return VatRate.in(fulfilment.tariff().zoneAt(country, postalCode).orElse(null), vat);
     }
 
     /// Returns the delivery rate that is assumed until a customer has given an address.

@@ -59,7 +59,13 @@ public final class OrderState {
     /// This is null if the customer has not chosen. Staff may then hand the order over or ship it.
     public @Nullable Fulfilment fulfilment;
 
+    /// The country of an address that was erased, which the order's bookings still need.
+    public @Nullable String erasedCountry;
+
     public @Nullable Shipment shipment;
+
+    /// When its first parcel was recorded. This is null for a shipment of version 1.0.0.
+    public @Nullable Instant shippedAt;
 
     /// The order with which the box began; null unless orders travel together. See `BoxRules`.
     public @Nullable OrderId boxId;

@@ -28,6 +28,7 @@ import com.winemall.order.orders.core.placement.Checkout;
 import com.winemall.order.orders.core.placement.Conditions;
 import com.winemall.order.orders.core.placement.OrderOrigin;
 import com.winemall.order.orders.core.placement.Placement;
+import com.winemall.order.orders.core.placement.VatRate;
 import com.winemall.starter.database.jdbc.SqlTable;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -84,6 +85,8 @@ final class OrderRows {
                                     "jsonb",
                                     it -> json(it.conditions().delivery())),
                             column("vat_percent", "numeric", it -> it.conditions().vatPercent()),
+                            column("vat_zone", "text", it -> it.conditions().vat().zone()),
+                            column("is_export", "boolean", it -> it.conditions().vat().isExport()),
                             column(
                                     "withdrawal_days",
                                     "integer",
@@ -109,6 +112,9 @@ final class OrderRows {
                                     "delivery_rate",
                                     "jsonb",
                                     it -> json(it.conditions().delivery())),
+                            column("vat_percent", "numeric", it -> it.conditions().vatPercent()),
+                            column("vat_zone", "text", it -> it.conditions().vat().zone()),
+                            column("is_export", "boolean", it -> it.conditions().vat().isExport()),
                             column("total", "bigint", Order::total),
                             column("told_at", "timestamptz", Order::toldAt),
                             column("payment_due_at", "timestamptz", Order::paymentDueAt),
@@ -154,6 +160,8 @@ final class OrderRows {
                                     "address_changed_at",
                                     "timestamptz",
                                     it -> it.handover().addressChangedAt()),
+                            column("erased_country", "text", it -> it.handover().erasedCountry()),
+                            column("shipped_at", "timestamptz", it -> it.handover().shippedAt()),
                             column("box_id", "uuid", it -> it.handover().boxId()),
                             column("packed_at", "timestamptz", it -> it.handover().packedAt()),
                             column(
@@ -224,7 +232,9 @@ final class OrderRows {
         state.dueAt = instantOrNull(row, "due_at");
         state.sagaVersion = row.getLong("saga_version");
         state.fulfilment = fulfilment(row);
+        state.erasedCountry = row.getString("erased_country");
         state.shipment = shipment(row);
+        state.shippedAt = instantOrNull(row, "shipped_at");
         state.withdrawnNumbers = withdrawnNumbers(row);
         state.pickup = convert(row.getString("pickup"), it -> JSON.readValue(it, Pickup.class));
         state.receivedAt = instantOrNull(row, "received_at");
@@ -254,7 +264,10 @@ final class OrderRows {
     private static Conditions conditions(ResultSet row) throws SQLException {
         return new Conditions(
                 JSON.readValue(row.getString("delivery_rate"), DeliveryRate.class),
-                row.getBigDecimal("vat_percent"),
+                new VatRate(
+                        row.getString("vat_zone"),
+                        row.getBigDecimal("vat_percent"),
+                        row.getBoolean("is_export")),
                 row.getInt("withdrawal_days"));
     }
 

@@ -29,7 +29,9 @@ class WithdrawnPayments implements OrderBatchListener {
                                     "bill",
                                     "jsonb",
                                     it -> JsonMapper.shared().writeValueAsString(it.bill())),
-                            column("country", "text", WithdrawnPayment::country)));
+                            column("country", "text", WithdrawnPayment::country),
+                            column("vat_percent", "numeric", it -> it.vat().percent()),
+                            column("is_export", "boolean", it -> it.vat().isExport())));
 
     private final JdbcClient jdbc;
 

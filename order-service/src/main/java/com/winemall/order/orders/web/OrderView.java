@@ -246,11 +246,14 @@ public record OrderView(
     }
 
     /// @param deliveryCost of one bottle in the order's zone, in minor units
+    /// @param vatPercent of the place that the order goes to
+    /// @param export true if the order is free of VAT because it is exported; else absent
     @Schema(name = "Conditions")
     public record AgreedConditions(
             long deliveryCost,
             @Nullable Long deliveryFreeFrom,
             @Nullable BigDecimal vatPercent,
+            @Nullable Boolean export,
             int withdrawalDays) {
 
         static AgreedConditions of(Conditions agreed) {
@@ -258,6 +261,7 @@ public record OrderView(
                     agreed.delivery().lowestPrice(),
                     agreed.delivery().freeFrom(),
                     agreed.vatPercent(),
+                    agreed.vat().isExport() ? true : null,
                     agreed.withdrawalDays());
         }
     }

@@ -350,8 +350,9 @@ class SpreadsheetsIT {
         move("payment set captured_at", "order_id", order, "2009-01-10T03:00:00Z");
 
         for (var name : List.of("Payments and refunds", "Lines")) {
-            assertThat(sheet("/api/payments/statement?from=2009-01-01&until=2009-01-31", name))
-                    .map(List::getLast)
+            var rows = sheet("/api/payments/statement?from=2009-01-01&until=2009-01-31", name);
+            assertThat(rows)
+                    .map(row -> row.get(rows.getFirst().indexOf("Country")))
                     .containsOnly("Country", "KR");
         }
     }

@@ -9,6 +9,7 @@ import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.ProductId;
 import com.winemall.order.backoffice.statement.Booking.Kind;
 import com.winemall.order.backoffice.statement.PaidOrder.Adjusted;
+import com.winemall.order.backoffice.statement.PaidOrder.Destination;
 import com.winemall.order.backoffice.statement.PaidOrder.Returned;
 import com.winemall.order.orders.core.billing.Bill;
 import com.winemall.order.orders.core.billing.LineItem;
@@ -26,10 +27,11 @@ class PaidOrderTest {
 
     private static final Instant AT = Instant.parse("2026-03-01T12:00:00Z");
 
+    private Destination destination = new Destination("KR", BigDecimal.TEN, false);
     private boolean isEnded;
     private long keptForBox;
     private final List<Adjusted> adjustments = new ArrayList<>();
-    private final List<Returned> returns = new ArrayList<>();
+    private final List<PaidOrder.Entry> entries = new ArrayList<>();
 
     @Test
     void a_refunded_bottle_was_paid_with_its_share_of_the_coupon_and_goes_back_with_it() {
@@ -212,6 +214,62 @@ class PaidOrderTest {
                         cancelled.getFirst(), cancelled.getLast(), "REFUND DELIVERY 0 -30");
     }
 
+    @Test
+    void a_later_refund_of_the_delivery_is_not_taken_for_a_last_refund_of_the_same_amount() {
+        isEnded = true;
+        keptForBox = 150;
+        returned(Kind.REFUND, 150);
+        var cancelled = order(300, 0, a(1, 0)).bookings();
+
+        keptForBox = 0;
+        reduced(150, bill(150, a(0, 0)), bill(0, a(0, 0)));
+
+        assertThat(order(300, 0, a(1, 0)).bookings()).isEqualTo(cancelled);
+    }
+
+    @Test
+    void a_new_destination_rebooks_what_is_kept_and_leaves_the_earlier_bookings() {
+        reduced(300, bill(0, a(3, 0)), bill(0, a(2, 0)));
+        returned(Kind.REFUND, 300);
+        var before = order(900, 0, a(2, 0)).bookings();
+
+        movedTo(new Destination("DE", BigDecimal.valueOf(20), false), true);
+        reduced(300, bill(0, a(2, 0)), bill(0, a(1, 0)));
+        returned(Kind.REFUND, 300);
+        movedTo(new Destination("JP", BigDecimal.ZERO, true), true);
+        var after = order(900, 0, a(1, 0)).bookings();
+
+        assertThat(after.subList(0, 2)).isEqualTo(before);
+        assertThat(after)
+                .map(it -> "%s %s %d %d".formatted(it.kind(), it.country(), it.amount(), it.vat()))
+                .containsExactly(
+                        "PAYMENT KR 900 82",
+                        "REFUND KR -300 -27",
+                        "REVERSAL KR -600 -55",
+                        "REBOOKING DE 600 100",
+                        "REFUND DE -300 -50",
+                        "REVERSAL DE -300 -50",
+                        "REBOOKING JP 300 0");
+        assertThat(after).filteredOn(Booking::isExport).containsExactly(after.getLast());
+    }
+
+    @Test
+    void a_first_address_in_the_shops_country_is_only_in_the_later_bookings() {
+        destination = new Destination(null, BigDecimal.TEN, false);
+
+        movedTo(new Destination("KR", BigDecimal.TEN, false), false);
+        returned(Kind.REFUND, 300);
+
+        assertThat(order(300, 0, a(1, 0)).bookings())
+                .map(Booking::country)
+                .containsExactly(null, "KR");
+    }
+
+    private void movedTo(Destination next, boolean isRebooked) {
+        entries.add(new PaidOrder.Moved(AT, destination, isRebooked));
+        destination = next;
+    }
+
     private static LineItem at39000(int quantity) {
         return new LineItem(
                 a(1, 0).productId(),
@@ -267,7 +325,7 @@ class PaidOrderTest {
     }
 
     private void returned(Kind kind, long amount) {
-        returns.add(new Returned(AT, kind, amount));
+        entries.add(new Returned(AT, kind, amount));
     }
 
     private PaidOrder order(long paid, long deliveryCost, LineItem... lines) {
@@ -279,14 +337,13 @@ class PaidOrderTest {
                 isEnded,
                 bill(deliveryCost, lines),
                 keptForBox,
-                "KR",
-                BigDecimal.TEN,
+                destination,
                 AT,
                 paid,
                 null,
                 PaymentMethod.PROVIDER,
                 adjustments,
-                returns);
+                entries);
     }
 
     /// Returns each booking as its kind, and the subject, units and amount of each line.

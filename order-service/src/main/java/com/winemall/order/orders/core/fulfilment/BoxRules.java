@@ -62,6 +62,7 @@ public record BoxRules(Order order, OrderBatch batch) {
             return new Outcome.TooCheap();
         }
         order.setDeliveryRate(offer.rateFor(order, destination));
+        new VatRules(order, batch).moveTo(destination);
         order.handover().choose(destination, 0);
 
         order.handover().setBox(first.id());
@@ -119,6 +120,7 @@ public record BoxRules(Order order, OrderBatch batch) {
         var outcome = rulesOf(order).changeAddress(wanted, byStaff);
         if (outcome instanceof Outcome.Done) {
             for (var other : others) {
+                new VatRules(other, batch).moveTo(wanted);
                 other.handover().changeAddress(wanted);
                 if (other.status() == OrderStatus.PREPARING) {
                     batch.publish(OrderEvents.addressChanged(other, byStaff, batch.settings));

@@ -26,6 +26,7 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
             if (isDearer(wanted)) {
                 return new Outcome.ZoneIsFixed();
             }
+            vat().moveTo(wanted);
             order.handover().choose(wanted, order.bill().deliveryCost());
             return new Outcome.Done(order);
         }
@@ -44,6 +45,7 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
                         && !wanted.equals(order.fulfilment());
         long deliveryCost = deliveryCostWith(wanted);
         order.setDeliveryRate(settings().rateFor(order, wanted));
+        vat().moveTo(wanted);
         order.handover().choose(wanted, deliveryCost);
         order.billing()
                 .setBasis(order.billing().basis().withSent(settings().chargesDelivery(wanted)));
@@ -105,6 +107,7 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
         if (!keepsItsPrice(wanted, byStaff)) {
             return new Outcome.ZoneIsFixed();
         }
+        vat().moveTo(wanted);
         order.handover().changeAddress(wanted);
         if (isPaid) {
             batch.publish(OrderEvents.addressChanged(order, byStaff, batch.settings));
@@ -152,6 +155,10 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
         boolean isPaid =
                 order.status() == OrderStatus.PAYING || order.status() == OrderStatus.PREPARING;
         return isPaid && order.fulfilment() != null && !order.handover().goesToCountryOf(wanted);
+    }
+
+    private VatRules vat() {
+        return new VatRules(order, batch);
     }
 
     private FulfilmentSettings settings() {

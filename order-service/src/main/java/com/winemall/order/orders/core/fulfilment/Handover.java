@@ -67,6 +67,9 @@ public final class Handover {
 
     void ship(Shipment by) {
         withdrawNumbersExcept(by.trackingNumbers());
+        if (state.shipment == null) {
+            revision.edit().shippedAt = revision.now();
+        }
         revision.edit().shipment = by;
         order.move(OrderStatus.SHIPPING, null);
     }
@@ -74,6 +77,7 @@ public final class Handover {
     void withdrawShipment() {
         withdrawNumbersExcept(List.of());
         revision.edit().shipment = null;
+        revision.edit().shippedAt = null;
         revision.edit().packedAt = state.contentsChangedAt == null ? state.packedAt : null;
         order.move(OrderStatus.PREPARING, null);
     }
@@ -184,8 +188,22 @@ public final class Handover {
         return state.boxId;
     }
 
+    /// Returns the country of the order's address, even an erased one, or null if it has none.
+    public @Nullable String country() {
+        var address = state.fulfilment == null ? null : state.fulfilment.address();
+        return address == null ? state.erasedCountry : address.country();
+    }
+
+    public @Nullable String erasedCountry() {
+        return state.erasedCountry;
+    }
+
     public @Nullable Shipment shipment() {
         return state.shipment;
+    }
+
+    public @Nullable Instant shippedAt() {
+        return state.shippedAt;
     }
 
     /// The tracking numbers that were withdrawn, or replaced by a correction.

@@ -67,7 +67,6 @@ public record CorrectionRules(Order order, OrderBatch batch) {
     private void reopen() {
         var payment = Objects.requireNonNull(batch.payments.find(order));
         var paidAt = Objects.requireNonNull(payment.capturedAt());
-        var address = order.fulfilment() == null ? null : order.fulfilment().address();
         batch.withdrawnPayments.add(
                 new WithdrawnPayment(
                         order.id(),
@@ -76,7 +75,8 @@ public record CorrectionRules(Order order, OrderBatch batch) {
                         payment.amount(),
                         payment.method(),
                         order.bill(),
-                        address == null ? null : address.country()));
+                        order.handover().country(),
+                        order.conditions().vat()));
         batch.payments.put(payment.withdrawn(batch.now));
 
         var counter = order.offline().paysAtPickup() ? counter() : null;

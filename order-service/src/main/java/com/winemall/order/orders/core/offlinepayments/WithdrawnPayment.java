@@ -3,6 +3,7 @@ package com.winemall.order.orders.core.offlinepayments;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PaymentMethod;
 import com.winemall.order.orders.core.billing.Bill;
+import com.winemall.order.orders.core.placement.VatRate;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -18,4 +19,5 @@ public record WithdrawnPayment(
         long amount,
         PaymentMethod method,
         Bill bill,
-        @Nullable String country) {}
+        @Nullable String country,
+        VatRate vat) {}

@@ -11,13 +11,21 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param delivery the rate of the order's zone. An order without an address has that of the shop's
 ///   own country, because the customer may choose delivery later.
-/// @param vatPercent the tax that the prices include; null if the merchant had named no rate
+/// @param vat of the place that the order goes to. An order without an address has the shop's own.
 /// @param withdrawalDays for how many days the customer can return the wine
-public record Conditions(
-        DeliveryRate delivery, @Nullable BigDecimal vatPercent, int withdrawalDays) {
+public record Conditions(DeliveryRate delivery, VatRate vat, int withdrawalDays) {
 
     public Conditions with(DeliveryRate rate) {
-        return new Conditions(rate, vatPercent, withdrawalDays);
+        return new Conditions(rate, vat, withdrawalDays);
+    }
+
+    public Conditions with(VatRate rate) {
+        return new Conditions(delivery, rate, withdrawalDays);
+    }
+
+    /// Returns null if the merchant had named no rate.
+    public @Nullable BigDecimal vatPercent() {
+        return vat.percent();
     }
 
     /// Returns the agreed rate in the order's own zone, and today's rate in any other.
@@ -26,8 +34,10 @@ public record Conditions(
     }
 
     public @Nullable PurchaseVat vatIn(long total) {
-        return vatPercent == null
+        var percent = vat.percent();
+        return percent == null
                 ? null
-                : new PurchaseVat(vatPercent, AmountOwed.vatIn(total, vatPercent));
+                : new PurchaseVat(
+                        percent, AmountOwed.vatIn(total, percent), vat.isExport() ? true : null);
     }
 }

@@ -37,6 +37,7 @@ import com.winemall.order.orders.core.payments.PaymentProvider.Authorized;
 import com.winemall.order.orders.core.payments.PaymentProvider.Captured;
 import com.winemall.order.orders.core.payments.PaymentProvider.DisputeStatus;
 import com.winemall.order.orders.core.placement.Conditions;
+import com.winemall.order.orders.core.placement.VatRate;
 import com.winemall.order.orders.core.returns.WithdrawalPeriod;
 import com.winemall.settings.ConsumerLaw;
 import com.winemall.settings.PickupOffer.PickupStore;
@@ -320,7 +321,7 @@ class FulfilmentRulesTest {
     @Test
     void an_order_keeps_the_days_for_a_withdrawal_under_which_it_was_placed() {
         var it = anOrder();
-        it.order.agree(new Conditions(DeliveryRate.flat(0, null), null, 30));
+        it.order.agree(new Conditions(DeliveryRate.flat(0, null), new VatRate(null, null, false), 30));
         ship(it.paid(), PARCEL);
         does(it, locked -> locked.shipping().deliver());
 

@@ -399,7 +399,14 @@ class OfflinePaymentRulesTest {
         assertThat(stored.batch.withdrawnPayments())
                 .containsExactly(
                         new WithdrawnPayment(
-                                ID, day(0), day(2), TOTAL, AT_PICKUP, stored.order.bill(), null));
+                                ID,
+                                day(0),
+                                day(2),
+                                TOTAL,
+                                AT_PICKUP,
+                                stored.order.bill(),
+                                null,
+                                stored.order.conditions().vat()));
         assertThat(stored.batch.events())
                 .hasExactlyElementsOfTypes(
                         ReadinessWithdrawn.class,

@@ -1,12 +1,15 @@
 package com.winemall.order.backoffice.statement;
 
-import com.winemall.contracts.PaymentMethod;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.adjustments.Adjustment;
+import com.winemall.order.orders.core.fulfilment.DestinationChange;
 import com.winemall.order.orders.core.offlinepayments.WithdrawnPayment;
+import com.winemall.order.orders.core.payments.Payment;
+import com.winemall.order.orders.core.placement.VatRate;
 import com.winemall.order.orders.core.refunds.ReturnedMoney;
-import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// Does what [MoneyMovements] does, for rows in memory. It is in this package to reach the real
 /// [PaidOrder].
@@ -14,7 +17,8 @@ public final class SimulatedStatement {
 
     private SimulatedStatement() {}
 
-    public static List<Booking> bookingsOf(Order order, WithdrawnPayment payment) {
+    public static List<Booking> bookingsOf(
+            Order order, WithdrawnPayment payment, List<DestinationChange> changes) {
         var correction =
                 new PaidOrder.Returned(
                         payment.withdrawnAt(), Booking.Kind.CORRECTION, payment.amount());
@@ -25,23 +29,24 @@ public final class SimulatedStatement {
                         false,
                         payment.bill(),
                         0,
-                        payment.country(),
-                        order.conditions().vatPercent(),
+                        destination(payment.country(), payment.vat()),
                         payment.paidAt(),
                         payment.amount(),
                         null,
                         payment.method(),
                         List.of(),
-                        List.of(correction))
+                        entries(List.of(correction), changes))
                 .bookings();
     }
 
     public static List<Booking> bookingsOf(
             Order order,
-            Instant paidAt,
+            Payment payment,
             long paid,
             List<Adjustment> adjustments,
-            List<ReturnedMoney> ledger) {
+            List<ReturnedMoney> ledger,
+            List<DestinationChange> changes) {
+        var paidAt = payment.capturedAt();
         var reduced =
                 adjustments.stream()
                         .filter(it -> !it.requestedAt().isBefore(paidAt) || it.amount() > 0)
@@ -62,14 +67,32 @@ public final class SimulatedStatement {
                         order.status().isEnded(),
                         order.bill(),
                         order.billing().keptForBox(),
-                        null,
-                        order.conditions().vatPercent(),
+                        destination(order.handover().country(), order.conditions().vat()),
                         paidAt,
                         paid,
                         null,
-                        PaymentMethod.PROVIDER,
+                        payment.method(),
                         reduced,
-                        returned)
+                        entries(returned, changes))
                 .bookings();
+    }
+
+    private static PaidOrder.Destination destination(String country, VatRate vat) {
+        return new PaidOrder.Destination(country, vat.percent(), vat.isExport());
+    }
+
+    /// A simulated shop has one clock, so its times are in the sequence of the rows' numbers.
+    private static List<PaidOrder.Entry> entries(
+            List<PaidOrder.Returned> returned, List<DestinationChange> changes) {
+        var moved =
+                changes.stream()
+                        .map(it ->
+                                new PaidOrder.Moved(
+                                        it.at(),
+                                        destination(it.formerCountry(), it.formerRate()),
+                                        it.isRebooked()));
+        return Stream.<PaidOrder.Entry>concat(moved, returned.stream())
+                .sorted(Comparator.comparing(PaidOrder.Entry::at))
+                .toList();
     }
 }

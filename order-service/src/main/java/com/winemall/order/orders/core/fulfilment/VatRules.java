@@ -1,0 +1,70 @@
+package com.winemall.order.orders.core.fulfilment;
+
+import static java.util.Objects.requireNonNullElse;
+
+import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.OrderBatch;
+import com.winemall.order.orders.core.OrderStatus;
+import com.winemall.order.orders.core.placement.VatRate;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// Gives an order the VAT of the place that it goes to (ADR 104). Prices include the VAT, so what
+/// the order costs does not change.
+record VatRules(Order order, OrderBatch batch) {
+
+    /// Is called before each change of the order's fulfilment.
+    void moveTo(Fulfilment wanted) {
+        var former = order.conditions().vat();
+        var rate = rateAt(wanted);
+        if (!rate.equals(former)) {
+            order.setVatRate(rate);
+        }
+        var country = wanted.address() == null ? null : wanted.address().country();
+        if (!rate.taxesLike(former) || !Objects.equals(country, order.handover().country())) {
+            keepForBookings(former, rate, country);
+        }
+    }
+
+    /// As with the cost of delivery, an order keeps the rate that it has while its zone stays. All
+    /// places with the shop's own rate count as one zone.
+    private VatRate rateAt(Fulfilment wanted) {
+        var agreed = order.conditions().vat();
+        var today = batch.settings.vatRateAt(wanted);
+        return Objects.equals(today.zone(), agreed.zone()) || staysInPlace(wanted) ? agreed : today;
+    }
+
+    /// Correcting a street or a note changes no rate, whatever has become of the zone since.
+    private boolean staysInPlace(Fulfilment wanted) {
+        var from = order.fulfilment() == null ? null : order.fulfilment().address();
+        var to = wanted.address();
+        return from != null
+                && to != null
+                && from.country().equals(to.country())
+                && (from.postalCode().equals(to.postalCode())
+                        || !batch.settings.fulfilment().reaches(wanted));
+    }
+
+    /// A payment is booked when its money is taken, which can be while the order is still PAYING.
+    private void keepForBookings(VatRate former, VatRate rate, @Nullable String country) {
+        boolean mayBeBooked = order.status() == OrderStatus.PAYING || order.status().isPaid();
+        var payment = mayBeBooked ? batch.payments.find(order) : null;
+        if (payment == null || payment.capturedAt() == null) {
+            return;
+        }
+        var formerCountry = order.handover().country();
+        var home = batch.settings.law().country();
+        boolean isTaxedAlike =
+                rate.taxesLike(former)
+                        && requireNonNullElse(country, home)
+                                .equals(requireNonNullElse(formerCountry, home));
+        batch.destinationChanges.add(
+                new DestinationChange(
+                        order.id(),
+                        payment.capturedAt(),
+                        batch.now,
+                        formerCountry,
+                        former,
+                        !isTaxedAlike && !payment.isFree()));
+    }
+}

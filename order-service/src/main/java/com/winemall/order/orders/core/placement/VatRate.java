@@ -1,0 +1,34 @@
+package com.winemall.order.orders.core.placement;
+
+import com.winemall.settings.DeliveryZone;
+import com.winemall.settings.Vat;
+import java.math.BigDecimal;
+import org.jspecify.annotations.Nullable;
+
+/// The VAT that the prices of an order include (ADR 104).
+///
+/// @param zone the name of the zone whose rate it is; null for the shop's own rate
+/// @param percent of the net price; null if the merchant had named no rate, and 0 for an export
+public record VatRate(@Nullable String zone, @Nullable BigDecimal percent, boolean isExport) {
+
+    /// @param zone null for a pick-up, and for an order whose zone is not known
+    public static VatRate in(@Nullable DeliveryZone zone, Vat shop) {
+        var ofShop = new VatRate(null, shop.percent(), false);
+        if (zone == null || zone.vat() == null) {
+            return ofShop;
+        }
+        return switch (zone.vat().kind()) {
+            case SHOP_RATE -> ofShop;
+            case OWN_RATE -> new VatRate(zone.name(), zone.vat().percent(), false);
+            case EXPORT -> new VatRate(zone.name(), BigDecimal.ZERO, true);
+        };
+    }
+
+    /// Returns whether both are booked alike, whichever zones they come from.
+    public boolean taxesLike(VatRate other) {
+        return isExport == other.isExport
+                && (percent == null || other.percent == null
+                        ? percent == null && other.percent == null
+                        : percent.compareTo(other.percent) == 0);
+    }
+}
