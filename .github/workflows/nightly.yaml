@@ -23,6 +23,7 @@ jobs:
           - replicas
           - simulations
           - mutations
+          - invoices
           - dependencies
     runs-on: ubuntu-24.04
     timeout-minutes: 120

@@ -4,22 +4,12 @@ import com.winemall.order.invoices.document.Invoice;
 import com.winemall.order.invoices.document.InvoiceRenderer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import org.mustangproject.validator.ValidationResultItem;
 import org.mustangproject.validator.ZUGFeRDValidator;
 
 /// Renders a document and gives it to Mustang's validator, which checks PDF/A with veraPDF, the
 /// XML's schema, the rules of EN 16931 and those of France, and recomputes the totals.
 final class FacturXValidator {
-
-    /// Mustang applies France's rules for invoices between businesses to every French buyer. A
-    /// consumer has no terms of payment and no address on an invoicing platform.
-    private static final Set<String> FOR_FRENCH_BUSINESSES =
-            Set.of(
-                    "BR-FR-05_BT-22_AAB",
-                    "BR-FR-05_BT-22_PMD",
-                    "BR-FR-05_BT-22_PMT",
-                    "BR-FR-12_BT-49");
 
     private FacturXValidator() {}
 
@@ -35,11 +25,20 @@ final class FacturXValidator {
         if (!validator.wasCompletelyValid() || report.contains("status=\"invalid\"")) {
             complaints.add(report);
         }
-        boolean isConsumer = invoice.buyer().company() == null;
         validator.getContext().getResults().stream()
-                .filter(it -> !(isConsumer && FOR_FRENCH_BUSINESSES.contains(it.getID())))
+                .filter(it -> applies(String.valueOf(it.getID()), invoice))
                 .map(ValidationResultItem::getMessage)
                 .forEach(complaints::add);
         return complaints;
+    }
+
+    /// Mustang applies France's rules for domestic sales between businesses to every French buyer.
+    /// But a consumer has no terms of payment and no address on an invoicing platform, and a parcel
+    /// that goes abroad can have a rate that France lacks.
+    private static boolean applies(String rule, Invoice invoice) {
+        if (rule.startsWith("BR-FR-05_") || rule.startsWith("BR-FR-12_")) {
+            return invoice.buyer().company() != null;
+        }
+        return !rule.startsWith("BR-FR-16_") || invoice.tax().country().equals("FR");
     }
 }

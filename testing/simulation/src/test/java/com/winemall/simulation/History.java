@@ -1,5 +1,6 @@
 package com.winemall.simulation;
 
+import com.winemall.order.backoffice.statement.Booking;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -127,6 +128,10 @@ final class History {
     /// Returns the names of the actions that have had an effect.
     Set<String> happened() {
         return happened;
+    }
+
+    List<List<Booking>> bookingsOfEachOrder() {
+        return shop.notes().stream().map(shop::allBookingsOf).toList();
     }
 
     /// Names the kind of fault that has ended this history. Returns empty if all laws hold.
