@@ -12,6 +12,7 @@ import com.winemall.settings.TrialMode;
 import com.winemall.spreadsheets.ColumnChoices;
 import com.winemall.starter.database.pubsub.PostgresNotifications;
 import java.util.function.Supplier;
+import javax.xml.transform.TransformerFactory;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.context.properties.ConfigurationPropertiesScan;
@@ -26,7 +27,16 @@ import org.springframework.context.annotation.Import;
 public class OrderApplication {
 
     public static void main(String[] arguments) {
+        keepXmlTransformerOfJdk();
         SpringApplication.run(OrderApplication.class, arguments);
+    }
+
+    /// Saxon comes with the library for invoices, and registers itself as the JVM's transformer.
+    /// Each of Spring's converters for XML would then start it, even in a shop without invoices.
+    public static void keepXmlTransformerOfJdk() {
+        System.setProperty(
+                TransformerFactory.class.getName(),
+                TransformerFactory.newDefaultInstance().getClass().getName());
     }
 
     @Bean

@@ -1,5 +1,6 @@
 package com.winemall.allinone;
 
+import com.winemall.order.OrderApplication;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
@@ -34,6 +35,7 @@ public final class Services {
         // The JVM reads it at the first HTTP call of any service. Notification-service sets it for
         // its mails, which is too late here.
         System.setProperty("http.maxConnections", "256");
+        OrderApplication.keepXmlTransformerOfJdk();
     }
 
     /// Returns when each service has started, or has failed to start and is going to try again. The

@@ -1,5 +1,6 @@
 package com.winemall.simulation;
 
+import com.winemall.order.OrderApplication;
 import com.winemall.order.invoices.document.Invoice;
 import com.winemall.order.invoices.document.InvoiceRenderer;
 import java.util.ArrayList;
@@ -10,6 +11,11 @@ import org.mustangproject.validator.ZUGFeRDValidator;
 /// Renders a document and gives it to Mustang's validator, which checks PDF/A with veraPDF, the
 /// XML's schema, the rules of EN 16931 and those of France, and recomputes the totals.
 final class FacturXValidator {
+
+    static {
+        // The transformer writes the PDF's metadata, so it has to be the one of a running shop.
+        OrderApplication.keepXmlTransformerOfJdk();
+    }
 
     private FacturXValidator() {}
 
