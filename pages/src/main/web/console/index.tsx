@@ -42,6 +42,7 @@ import { EventPage } from "./release/EventPage";
 import { EventsPage } from "./release/EventsPage";
 import { ChangePlanPage, NewPlanPage } from "./release/PlanPage";
 import { SalesPage } from "./reports/SalesPage";
+import { VatPage } from "./reports/VatPage";
 import { may, type Area } from "./staff";
 import { DeliverySettingsPage } from "./settings/DeliverySettingsPage";
 import { LegalSettingsPage } from "./settings/LegalSettingsPage";
@@ -102,6 +103,7 @@ const pages: Record<keyof typeof paths, [partOf: Area, Page: ComponentType<any>]
   wineTerms: ["wineTerms", TermsPage],
   coupons: ["coupons", CouponsPage],
   sales: ["sales", SalesPage],
+  vat: ["vat", VatPage],
   opening: ["opening", OpeningPage],
   settings: ["settings", ShopSettingsPage],
   deliverySettings: ["deliverySettings", DeliverySettingsPage],

@@ -44,6 +44,7 @@ const MENU = {
   },
   finances: {
     sales: ["GET /api/reports/sales"],
+    vat: ["GET /api/reports/vat"],
     payments: ["GET /api/payments/statement"],
     transfers: ["POST /api/orders/{id}/money-entries", "GET /api/payments/statement"],
   },

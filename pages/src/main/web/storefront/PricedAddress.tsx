@@ -65,13 +65,16 @@ function Quote({ query, onQuote }: Pick<Pricing, "onQuote"> & { query: Api["Deli
   }, [quote, isRefused]);
 
   return (
-    <div ref={element} hidden={!problem}>
-      <Failure of={problem} />
-      {!isRefused && (
-        <button class="link" type="button" onClick={ask}>
-          {text.priceAgain}
-        </button>
-      )}
-    </div>
+    <>
+      <div ref={element} hidden={!problem}>
+        <Failure of={problem} />
+        {!isRefused && (
+          <button class="link" type="button" onClick={ask}>
+            {text.priceAgain}
+          </button>
+        )}
+      </div>
+      {quote?.export && <p class="notice">{text.export}</p>}
+    </>
   );
 }

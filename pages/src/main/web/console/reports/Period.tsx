@@ -22,6 +22,18 @@ export const last30Days = (): Days => ({
   until: today(),
 });
 
+const quarter = (ago: number): Days => ({
+  from: dayOf((year, month) => [year, month - (month % 3) - 3 * ago, 1]),
+  until: dayOf((year, month) => [year, month - (month % 3) - 3 * ago + 3, 0]),
+});
+
+export const thisQuarter = () => quarter(0);
+
+export const quarters = (): [string, Days][] => [
+  [text.report.thisQuarter, thisQuarter()],
+  [text.report.lastQuarter, quarter(1)],
+];
+
 const usualPeriods = (): [string, Days][] => [
   [text.report.thisMonth, { from: dayOf((year, month) => [year, month, 1]), until: today() }],
   [
@@ -34,8 +46,10 @@ const usualPeriods = (): [string, Days][] => [
   [text.report.thisYear, { from: dayOf((year) => [year, 0, 1]), until: today() }],
 ];
 
-/** Chooses the days of a report. */
-export function Period({ days, onChoose }: { days: Days; onChoose: (days: Days) => void }) {
+type Props = { days: Days; usual?: [string, Days][]; onChoose: (days: Days) => void };
+
+/** Chooses the days of a report. Each of the `usual` periods has a button. */
+export function Period({ days, usual = usualPeriods(), onChoose }: Props) {
   return (
     <form
       class="row period"
@@ -45,7 +59,7 @@ export function Period({ days, onChoose }: { days: Days; onChoose: (days: Days) 
       <Field type="date" name="from" label={text.firstDay} defaultValue={days.from} required />
       <Field type="date" name="until" label={text.lastDay} defaultValue={days.until} required />
       <button class="button primary">{text.report.show}</button>
-      {usualPeriods().map(([label, period]) => (
+      {usual.map(([label, period]) => (
         <button class="button" type="button" onClick={() => onChoose(period)}>
           {label}
         </button>

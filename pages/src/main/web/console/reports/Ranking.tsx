@@ -36,7 +36,7 @@ export function Ranking({ title, subject, rows, count, rest = [] }: Props) {
   const [isOpen, setOpen] = useState(false);
   const words = text.report;
   const shown = isOpen ? rows : rows.slice(0, SHOWN_AT_FIRST);
-  const others = rest.filter(({ figures }) => figures.orders || figures.returned);
+  const others = rest.filter(({ figures }) => figures.orders || figures.returned || figures.vat);
   return (
     <Section title={title}>
       <Table label={title}>

@@ -6,7 +6,7 @@ import { freshKey } from "../../common/postOnce";
 import { amountOf, MoneyField } from "../MoneyField";
 import { text } from "../text";
 import bounds from "./bounds.json";
-import { Countries, EditButton, listOf } from "./controls";
+import { Choice, Countries, EditButton, listOf } from "./controls";
 import { SettingField, settingsIn } from "./SettingField";
 import type { Settings } from "./values";
 import { placesOf, TryPostalCode, useZonePreview, ZoneReading } from "./ZonePreview";
@@ -16,9 +16,15 @@ const labels = words.fields.DELIVERY;
 
 type Delivery = Settings["delivery"];
 type Price = Partial<Api["DeliveryPrice"]>;
+type VatKind = Api["ZoneVat"]["kind"];
 type Zone = Partial<Omit<Api["DeliveryZone"], "prices">> & { prices: Price[] };
 
 const optionalAmount = (typed: string | undefined) => (typed ? amountOf(typed) : undefined);
+
+function vatOf(fields: Fields, zone: string) {
+  const kind = fields[`${zone}.vat`] as VatKind;
+  return kind === "OWN_RATE" ? { kind, percent: Number(fields[`${zone}.vatPercent`]) } : { kind };
+}
 
 /** Reads the lists. With zones, the form has no fields for the flat price, which stays as saved. */
 export function deliveryOf(fields: Fields, saved: Delivery) {
@@ -30,6 +36,7 @@ export function deliveryOf(fields: Fields, saved: Delivery) {
       cost: amountOf(fields[`${price}.cost`]!),
     })),
     freeFrom: optionalAmount(fields[`${zone}.freeFrom`]),
+    vat: vatOf(fields, zone),
   }));
   return zones.length > 0 ? { ...saved, zones } : { countries: listOf(fields["countries"]), zones };
 }
@@ -105,6 +112,7 @@ export function DeliveryFields({ delivery, all }: { delivery: Delivery; all: str
             initial={zone.freeFrom}
             hint={words.freeFromHint}
           />
+          <ZoneVat zone={id} saved={zone.vat} />
           <div class="row">
             <EditButton onClick={() => remove(id)}>{words.zones.remove}</EditButton>
           </div>
@@ -117,6 +125,34 @@ export function DeliveryFields({ delivery, all }: { delivery: Delivery; all: str
       )}
       {rows.length > 0 && <TryPostalCode all={all} preview={preview} />}
       <Failure of={preview.problem} />
+    </>
+  );
+}
+
+function ZoneVat({ zone, saved }: { zone: string; saved: Api["ZoneVat"] | undefined }) {
+  const [kind, setKind] = useState(saved?.kind ?? "SHOP_RATE");
+  return (
+    <>
+      <Choice
+        name={`${zone}.vat`}
+        label={words.zones.vat}
+        options={Object.entries(words.zones.vatKinds)}
+        chosen={kind}
+        onChange={({ currentTarget }) => setKind(currentTarget.value as VatKind)}
+      />
+      {kind === "OWN_RATE" && (
+        <Field
+          name={`${zone}.vatPercent`}
+          label={words.fields.VAT.percent}
+          type="number"
+          min={bounds.ZoneVatForm.percent.min}
+          max={bounds.ZoneVatForm.percent.max}
+          step={0.01}
+          defaultValue={saved?.percent?.toString()}
+          required
+        />
+      )}
+      {kind !== "SHOP_RATE" && <p class="soft">{words.zones.vatHint}</p>}
     </>
   );
 }

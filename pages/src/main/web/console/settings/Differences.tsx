@@ -62,13 +62,15 @@ const storeInWords = ({ name, address, hours, licence, closed }: Api["PickupStor
 const methodInWords = ({ way, groupIds }: Api["OfferedWay"]) =>
   words.methods.forGroups({ method: words.methods.names[way], count: groupIds.length });
 
-function zoneInWords({ name, countries, postalCodes, prices, freeFrom }: Api["DeliveryZone"]) {
+function zoneInWords({ name, countries, postalCodes, prices, freeFrom, vat }: Api["DeliveryZone"]) {
   const parts = [
     [...countries.map(countryName), ...postalCodes].join(", ") || words.zones.otherCountries,
     ...prices.map(({ upTo, cost }) =>
       upTo ? words.zones.price({ count: upTo, cost: money(cost) }) : money(cost),
     ),
     freeFrom !== undefined && `${words.fields.DELIVERY.freeFrom} ${money(freeFrom)}`,
+    vat?.percent !== undefined && words.zones.ownRate({ percent: vat.percent }),
+    vat?.kind === "EXPORT" && words.zones.vatKinds.EXPORT,
   ];
   return `${name} (${parts.filter(Boolean).join("; ")})`;
 }

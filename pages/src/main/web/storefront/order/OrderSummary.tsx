@@ -76,12 +76,13 @@ export function OrderSummary({
           </div>
           {vatIn(order) > 0 && (
             <div class="soft">
-              <dt>{text.vat}</dt>
+              <dt>{text.vat({ percent: vatPercentOf(order) })}</dt>
               <dd>{amount(vatIn(order))}</dd>
             </div>
           )}
         </dl>
       )}
+      {order.conditions?.export && !hasEnded(order) && <p class="soft">{delivery.export}</p>}
       {refunds.length > 0 && <RefundSums refunds={refunds} />}
       {!!order.keptForBox && (
         <p class="notice">{delivery.box.kept({ amount: money(order.keptForBox) })}</p>
@@ -122,10 +123,13 @@ const canBeRepeated = (order: Order) =>
     ? order.lines.length > 1
     : ["SHIPPING", "DELIVERED", "COLLECTED"].includes(order.status) && order.lines.length > 0;
 
+const vatPercentOf = ({ conditions }: Order) => conditions?.vatPercent ?? 0;
+
 /** Returns the VAT that is included in the total, which is 0 if the order has no rate. */
-function vatIn({ total, conditions }: Order): number {
-  const rate = conditions?.vatPercent ?? 0;
-  return Math.round((total * rate) / (100 + rate));
+function vatIn(order: Order): number {
+  // Whole hundredths of a percent round as the server does, which a rate such as 8.1 would not.
+  const rate = Math.round(vatPercentOf(order) * 100);
+  return Math.round((order.total * rate) / (10_000 + rate));
 }
 
 /**

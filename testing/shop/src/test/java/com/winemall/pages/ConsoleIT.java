@@ -72,6 +72,7 @@ class ConsoleIT extends ConsoleTest {
                     "/console/translations",
                     "/console/coupons",
                     "/console/sales",
+                    "/console/vat",
                     "/console/opening",
                     "/console/settings",
                     "/console/settings/delivery",
@@ -516,7 +517,7 @@ class ConsoleIT extends ConsoleTest {
     @ParameterizedTest
     @CsvSource({
         "CELLAR, Today; Orders: Orders Packing Deliveries Pick-up Returns Counter; Wines: Stock Till_file",
-        "SUPPORT, Today; Orders: Orders Packing Returns Counter; Customers: Customers Emails; Finances: Sales Payments Transfers"
+        "SUPPORT, Today; Orders: Orders Packing Returns Counter; Customers: Customers Emails; Finances: Sales VAT Payments Transfers"
     })
     void staff_see_the_pages_of_their_role(String role, String menu) {
         openAs(role, "/console/staff");

@@ -121,6 +121,27 @@ class SettingsPagesIT extends ConsoleTest {
     }
 
     @Test
+    void a_zone_gets_a_rate_of_vat_or_is_an_export_unless_it_has_the_own_country() {
+        restoreAfterTest("delivery");
+        openAsAdministrator("/console/settings/delivery");
+        var delivery = section("Delivery");
+        var home = addZone(delivery, "Home", "");
+        home.getByLabel("VAT in this zone").selectOption("EXPORT");
+        button(delivery, "Save").click();
+        assertThat(delivery.getByRole(AriaRole.ALERT)).containsText("Zone 1: Check its VAT");
+
+        home.getByLabel("VAT in this zone").selectOption("OWN_RATE");
+        home.getByLabel("VAT rate").fill("5.5");
+        addZone(delivery, "Jeju", "63").getByLabel("VAT in this zone").selectOption("EXPORT");
+        save(delivery);
+
+        assertThat(home.getByLabel("VAT rate")).hasValue("5.5");
+        open("/console/settings/history");
+        assertThat(page.locator("tbody tr").first())
+                .containsText("5.5% VAT), Jeju (South Korea, 63; 6,000 won; Export without VAT)");
+    }
+
+    @Test
     void the_form_says_how_it_understands_postal_codes_and_finds_the_zone_of_one() {
         restoreAfterTest("delivery");
         openAsAdministrator("/console/settings/delivery");
