@@ -1,6 +1,7 @@
 package com.winemall.order.backoffice;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
@@ -148,10 +149,14 @@ class VatIT {
         assertThat(sheet("/api/reports/vat", "By country and rate", 0, 1, 2, 3, 4, 5))
                 .contains("CH|0|Export|80,000|0|80,000")
                 .noneMatch(it -> it.startsWith("AT"));
-        var sales = report("sales");
-        assertThat(sales.number("/total/vat")).isEqualTo(report("vat").number("/total/vat"));
-        assertThat(sales.number("/total/paid") - sales.number("/total/returned"))
-                .isEqualTo(report("vat").number("/total/gross"));
+        // A refund of another test's order may be booked between the two reports.
+        await().untilAsserted(() -> {
+            var sales = report("sales");
+            var vat = report("vat");
+            assertThat(sales.number("/total/vat")).isEqualTo(vat.number("/total/vat"));
+            assertThat(sales.number("/total/paid") - sales.number("/total/returned"))
+                    .isEqualTo(vat.number("/total/gross"));
+        });
         assertThat(shop.brokenChecks()).noneMatch(it -> it.contains(order.toString()));
     }
 

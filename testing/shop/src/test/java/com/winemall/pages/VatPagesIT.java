@@ -7,6 +7,7 @@ import com.microsoft.playwright.Locator;
 import com.winemall.shop.Shop;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -49,6 +50,9 @@ class VatPagesIT extends ConsoleTest {
         assertThat(page.waitForDownload(button("Download as Excel")::click).suggestedFilename())
                 .startsWith("vat-");
         button("Last quarter").click();
+        assertThat(page.getByLabel("First day"))
+                .hasValue(Pattern.compile("\\d{4}-(01|04|07|10)-01"));
+        assertThat(page.getByText("nor declares excise duty")).isVisible();
         assertThat(cells("By country and rate", "Denmark")).hasCount(0);
         shop.assertAuditHolds();
     }

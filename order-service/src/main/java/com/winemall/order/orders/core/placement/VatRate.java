@@ -26,9 +26,9 @@ public record VatRate(@Nullable String zone, @Nullable BigDecimal percent, boole
 
     /// Returns whether both are booked alike, whichever zones they come from.
     public boolean taxesLike(VatRate other) {
-        return isExport == other.isExport
-                && (percent == null || other.percent == null
-                        ? percent == null && other.percent == null
-                        : percent.compareTo(other.percent) == 0);
+        if (percent == null || other.percent == null) {
+            return percent == null && other.percent == null;
+        }
+        return isExport == other.isExport && percent.compareTo(other.percent) == 0;
     }
 }
