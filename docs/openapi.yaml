@@ -1305,6 +1305,27 @@ paths:
       x-problem-codes:
       - 401 BAD_CREDENTIALS
       - 401 REFRESH_REUSED
+  /api/billing-addresses/latest:
+    get:
+      description: |-
+        The pages propose it for the next order.
+
+        **Roles:** `CUSTOMER`.
+      operationId: orderInvoiceLatestBillingAddress
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/LatestBillingAddress"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Get the billing address that the caller's orders had last
+      tags:
+      - OrderInvoice
+      x-roles:
+      - CUSTOMER
   /api/carriers:
     get:
       description: |-
@@ -5085,6 +5106,185 @@ paths:
       summary: Get the ways in which orders reach customers
       tags:
       - Fulfilment
+  /api/invoices:
+    get:
+      description: |-
+        `month`, such as `2027-01`, narrows the list by the date of issue in the shop's time zone. A live shop leaves out the documents of test payments.
+
+        **Roles:** `SUPPORT`, `ACCOUNTING`, `ADMIN`.
+      operationId: invoiceList
+      parameters:
+      - in: query
+        name: month
+        required: false
+        schema:
+          type: string
+          pattern: "^(?:[0-9]{4}-(0[1-9]|1[0-2]))$"
+      - in: query
+        name: page
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100000
+          minimum: 0
+      - in: query
+        name: size
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100
+          minimum: 1
+      - in: query
+        name: after
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfInvoiceView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: "List the invoices and credit notes, newest first"
+      tags:
+      - Invoice
+      x-roles:
+      - SUPPORT
+      - ACCOUNTING
+      - ADMIN
+  /api/invoices/archive:
+    get:
+      description: |-
+        The ZIP file has the PDF of each document that was issued in `month`, such as `2027-01`, and `list.csv` with their amounts. In that list, the amounts of credit notes are negative.
+
+        **Roles:** `SUPPORT`, `ACCOUNTING`, `ADMIN`.
+      operationId: invoiceArchive
+      parameters:
+      - in: query
+        name: month
+        required: true
+        schema:
+          type: string
+          pattern: "^(?:[0-9]{4}-(0[1-9]|1[0-2]))$"
+      responses:
+        "200":
+          content:
+            application/zip:
+              schema:
+                type: string
+                format: binary
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Download the invoices and credit notes of a month
+      tags:
+      - Invoice
+      x-roles:
+      - SUPPORT
+      - ACCOUNTING
+      - ADMIN
+  /api/invoices/status:
+    get:
+      description: |-
+        `failures` has up to 100 of the orders whose documents could not be issued; the shop retries them. `withMissingLetters` and `dataLoss` cover the last seven days.
+
+        **Roles:** `SUPPORT`, `ACCOUNTING`, `ADMIN`.
+      operationId: invoiceStatus
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/InvoiceStatus"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Get what staff have to know about invoices
+      tags:
+      - Invoice
+      x-roles:
+      - SUPPORT
+      - ACCOUNTING
+      - ADMIN
+  /api/invoices/{id}:
+    get:
+      description: |-
+        It can be read by its customer, and by the roles SUPPORT and ACCOUNTING.
+
+        **Roles:** `CUSTOMER`, `SUPPORT`, `ACCOUNTING`, `ADMIN`.
+
+        **Problem codes:** 404 `INVOICE_NOT_FOUND`.
+      operationId: invoiceFind
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/InvoiceView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Get an invoice or a credit note
+      tags:
+      - Invoice
+      x-problem-codes:
+      - 404 INVOICE_NOT_FOUND
+      x-roles:
+      - CUSTOMER
+      - SUPPORT
+      - ACCOUNTING
+      - ADMIN
+  /api/invoices/{id}/pdf:
+    get:
+      description: |-
+        The file is a PDF/A-3 with Factur-X, and never changes. It can be read by its customer, and by the roles SUPPORT and ACCOUNTING. An erased document gets 404.
+
+        **Roles:** `CUSTOMER`, `SUPPORT`, `ACCOUNTING`, `ADMIN`.
+
+        **Problem codes:** 404 `INVOICE_NOT_FOUND`.
+      operationId: invoiceDownload
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/pdf:
+              schema:
+                type: string
+                format: binary
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Download an invoice or a credit note
+      tags:
+      - Invoice
+      x-problem-codes:
+      - 404 INVOICE_NOT_FOUND
+      x-roles:
+      - CUSTOMER
+      - SUPPORT
+      - ACCOUNTING
+      - ADMIN
   /api/keys:
     get:
       description: |-
@@ -6055,6 +6255,47 @@ paths:
       - CELLAR
       - SUPPORT
       - ADMIN
+  /api/orders/{id}/billing-address:
+    put:
+      description: |-
+        Without one, an invoice goes to the delivery address, or else to the member's name. An invoice that is already issued is mended by a credit note and a new invoice. A customer can do that twice within 30 days of the first invoice, and the role SUPPORT at any time. An order that gets no invoice, or whose invoice is fully credited, gets `BILLING_ADDRESS_FIXED`. The same address changes nothing.
+
+        **Roles:** `CUSTOMER`, `SUPPORT`, `ADMIN`.
+
+        **Problem codes:** 404 `ORDER_NOT_FOUND`; 409 `BILLING_ADDRESS_FIXED`.
+      operationId: orderInvoicePutBillingAddress
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/BillingAddress"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OrderInvoices"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Give or change the billing address of an order
+      tags:
+      - OrderInvoice
+      x-problem-codes:
+      - 404 ORDER_NOT_FOUND
+      - 409 BILLING_ADDRESS_FIXED
+      x-roles:
+      - CUSTOMER
+      - SUPPORT
+      - ADMIN
   /api/orders/{id}/box:
     get:
       description: |-
@@ -6437,6 +6678,41 @@ paths:
       - 409 WRONG_STATUS
       x-roles:
       - CUSTOMER
+  /api/orders/{id}/invoices:
+    get:
+      description: |-
+        They can be read by the order's customer, and by the roles SUPPORT and ACCOUNTING. A document is issued some seconds after its payment or refund, and later during a release; `pending` is true until then.
+
+        **Roles:** `CUSTOMER`, `SUPPORT`, `ACCOUNTING`, `ADMIN`.
+
+        **Problem codes:** 404 `ORDER_NOT_FOUND`.
+      operationId: orderInvoiceFind
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OrderInvoices"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: "Get an order's invoices, credit notes and billing address"
+      tags:
+      - OrderInvoice
+      x-problem-codes:
+      - 404 ORDER_NOT_FOUND
+      x-roles:
+      - CUSTOMER
+      - SUPPORT
+      - ACCOUNTING
+      - ADMIN
   /api/orders/{id}/money-entries:
     post:
       description: |-
@@ -7342,7 +7618,9 @@ paths:
   /api/orders/{id}/ways-to-pay:
     get:
       description: |-
-        These are the payment methods that the shop and the order's sale offer to its customer, with the time to pay in each. `account` is present if a transfer is offered or was chosen. Paying with any other method gets `WAY_NOT_OFFERED` with `ways`.
+        These are the payment methods that the shop and the order's sale offer to its customer, with the time to pay in each. Paying with any other method gets `WAY_NOT_OFFERED` with `ways`.
+
+        `account` and `reference` are present if a transfer is offered or was chosen. The customer quotes `reference` with the transfer. It is a creditor reference (ISO 11649), or in won the order's number. While the order awaits a transfer of euros to an IBAN, `qrCode` has a payment QR code (EPC) for the `amount` that is left to pay. Its `image` is an SVG as a data URI. Ask again whenever the order has changed.
 
         **Roles:** `CUSTOMER`.
 
@@ -7801,7 +8079,7 @@ paths:
   /api/payments/statement:
     get:
       description: |-
-        The workbook covers at most a year. It lists each payment, refund, refund that staff paid, and chargeback on the day that its money moved, with net, VAT, gross, the country of the delivery address and the payment method. It also has their sums, their lines, and the money that staff have recorded.
+        The workbook covers at most a year. It lists each payment, refund, refund that staff paid, and chargeback on the day that its money moved, with net, VAT, gross, the country of the delivery address and the payment method. It also has their sums, their lines, and the money that staff have recorded. A paid order whose country or rate has changed has a reversal and a rebooking on that day.
 
         **Roles:** `SUPPORT`, `ACCOUNTING`, `ADMIN`.
       operationId: statementStatement
@@ -10606,6 +10884,45 @@ paths:
       - SUPPORT
       - ACCOUNTING
       - ADMIN
+  /api/reports/vat:
+    get:
+      description: |-
+        The period is at most a year, and usually a quarter. `rates` count money on the day that it moved, as the payment statement does. A pick-up counts for the shop's country. A row without `vatPercent` has the orders for which no rate was set.
+
+        In `shipments`, `sent` has what was shipped on these days, including replacements. `refunded` has what was refunded on these days after it had been shipped, and is not deducted from `sent`. With the media type of `.xlsx`, the answer is a workbook that also has the litres of each wine.
+
+        **Roles:** `SUPPORT`, `ACCOUNTING`, `ADMIN`.
+      operationId: vatReportVat
+      parameters:
+      - in: query
+        name: from
+        required: true
+        schema:
+          type: string
+          format: date
+      - in: query
+        name: until
+        required: true
+        schema:
+          type: string
+          format: date
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/VatReport"
+          description: The answer is a file instead if `Accept` is application/vnd.openxmlformats-officedocument.spreadsheetml.sheet.
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: "Report net and VAT by country and rate, and the litres sent to each\
+        \ country"
+      tags:
+      - VatReport
+      x-roles:
+      - SUPPORT
+      - ACCOUNTING
+      - ADMIN
   /api/restock-subscriptions:
     get:
       description: |-
@@ -11413,6 +11730,8 @@ paths:
       description: |-
         If there are `zones`, at most 30, they apply instead of `cost`, `freeFrom` and `countries`. Empty `countries` mean all. `postalCodes` are up to 200 beginnings (`63`) or ranges (`63000..63644`) in one country. `prices` are those of 1 to 12 ever larger parcels of `upTo` bottles, and the last may be for any number. The answer is 400 for an entry with which no code of that country can begin, and for zones that overlap unless one is narrower.
 
+        A zone's `vat` is the shop's rate, a `percent` of its own, or an export without VAT, which the shop's own country cannot be. A zone without `vat` keeps that of the saved zone with the same places, or else with the same name.
+
         `value` is the whole section, and `basedOn` is the `version` that was read.
 
         **Roles:** `ADMIN`.
@@ -11467,6 +11786,38 @@ paths:
         \ code"
       tags:
       - Settings
+      x-roles:
+      - ADMIN
+  /api/settings/invoices:
+    put:
+      description: |-
+        Each payment that is booked while `enabled` is true gets an invoice. Invoices need the seller's particulars and a `vatNumber`. A `prefix` has capital letters, digits and hyphens, and a new one begins a new series of numbers. `value` is the whole section, and `basedOn` is the `version` that was read.
+
+        **Roles:** `ADMIN`.
+
+        **Problem codes:** 409 `SELLER_INCOMPLETE`, `SETTINGS_CHANGED`.
+      operationId: settingsSaveInvoices
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/EditInvoicingForm"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SettingsView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: "Turn invoices on or off, and save what they say"
+      tags:
+      - Settings
+      x-problem-codes:
+      - 409 SELLER_INCOMPLETE
+      - 409 SETTINGS_CHANGED
       x-roles:
       - ADMIN
   /api/settings/languages:
@@ -14166,6 +14517,36 @@ components:
           format: uuid
       required:
       - customerId
+    AboutInvoice:
+      type: object
+      properties:
+        amount:
+          type: integer
+          format: int64
+        corrects:
+          type: string
+        invoiceId:
+          type: string
+          format: uuid
+        kind:
+          type: string
+          enum:
+          - INVOICE
+          - CREDIT_NOTE
+        number:
+          type: string
+        orderId:
+          type: string
+          format: uuid
+        orderNumber:
+          type: string
+      required:
+      - amount
+      - invoiceId
+      - kind
+      - number
+      - orderId
+      - orderNumber
     AboutMoney:
       type: object
       properties:
@@ -14949,6 +15330,50 @@ components:
       - bank
       - holder
       - number
+    BillingAddress:
+      type: object
+      properties:
+        businessNumber:
+          type: string
+          maxLength: 30
+          minLength: 0
+        company:
+          type: string
+          maxLength: 100
+          minLength: 0
+        country:
+          type: string
+          pattern: "^(?:[A-Z]{2})$"
+        line1:
+          type: string
+          maxLength: 200
+          minLength: 1
+          pattern: ^\s*\S
+        line2:
+          type: string
+          maxLength: 200
+          minLength: 0
+        name:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^\s*\S
+        postalCode:
+          type: string
+          maxLength: 20
+          minLength: 0
+        town:
+          type: string
+          maxLength: 100
+          minLength: 0
+        vatNumber:
+          type: string
+          maxLength: 30
+          minLength: 0
+      required:
+      - country
+      - line1
+      - name
     BlockReason:
       type: object
       properties:
@@ -15759,6 +16184,8 @@ components:
         deliveryFreeFrom:
           type: integer
           format: int64
+        export:
+          type: boolean
         vatPercent:
           type: number
         withdrawalDays:
@@ -15849,6 +16276,11 @@ components:
           type: string
         currency:
           type: string
+        invoiceYears:
+          type: integer
+          format: int32
+        invoices:
+          type: boolean
         minimumAge:
           type: integer
           format: int32
@@ -15864,10 +16296,25 @@ components:
       required:
       - country
       - currency
+      - invoiceYears
+      - invoices
       - minimumAge
       - pricePerLitre
       - withdrawalDaysMin
       - zone
+    CountryShipments:
+      type: object
+      properties:
+        country:
+          type: string
+        refunded:
+          $ref: "#/components/schemas/ShippedVolume"
+        sent:
+          $ref: "#/components/schemas/ShippedVolume"
+      required:
+      - country
+      - refunded
+      - sent
     CreateCampaign:
       type: object
       properties:
@@ -16342,6 +16789,8 @@ components:
         cost:
           type: integer
           format: int64
+        export:
+          type: boolean
         freeFrom:
           type: integer
           format: int64
@@ -16367,6 +16816,8 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/DeliveryPrice"
+        vat:
+          $ref: "#/components/schemas/ZoneVat"
       required:
       - countries
       - postalCodes
@@ -16562,6 +17013,18 @@ components:
           minimum: 0
         value:
           $ref: "#/components/schemas/DeliveryForm"
+      required:
+      - basedOn
+      - value
+    EditInvoicingForm:
+      type: object
+      properties:
+        basedOn:
+          type: integer
+          format: int64
+          minimum: 0
+        value:
+          $ref: "#/components/schemas/InvoicingForm"
       required:
       - basedOn
       - value
@@ -17857,6 +18320,182 @@ components:
       required:
       - email
       - role
+    InvoiceFailure:
+      type: object
+      properties:
+        attempts:
+          type: integer
+          format: int32
+        error:
+          type: string
+        nextAttemptAt:
+          type: string
+          format: date-time
+        orderId:
+          type: string
+          format: uuid
+      required:
+      - attempts
+      - error
+      - nextAttemptAt
+      - orderId
+    InvoiceStatus:
+      type: object
+      properties:
+        dataLoss:
+          $ref: "#/components/schemas/LostInvoices"
+        enabled:
+          type: boolean
+        failing:
+          type: integer
+          format: int64
+        failures:
+          type: array
+          items:
+            $ref: "#/components/schemas/InvoiceFailure"
+        withMissingLetters:
+          type: array
+          items:
+            $ref: "#/components/schemas/InvoiceView"
+      required:
+      - enabled
+      - failing
+      - failures
+      - withMissingLetters
+    InvoiceView:
+      type: object
+      properties:
+        buyer:
+          type: string
+        corrects:
+          type: string
+        customerId:
+          type: string
+          format: uuid
+        date:
+          type: string
+          format: date
+        erased:
+          type: boolean
+        id:
+          type: string
+          format: uuid
+        issuedAt:
+          type: string
+          format: date-time
+        kind:
+          type: string
+          enum:
+          - INVOICE
+          - CREDIT_NOTE
+        missingLetters:
+          type: string
+        number:
+          type: string
+        orderId:
+          type: string
+          format: uuid
+        reason:
+          type: string
+          enum:
+          - PAYMENT
+          - REFUND
+          - CHARGEBACK
+          - CORRECTION
+          - VAT_CHANGE
+          - BUYER_CHANGE
+        test:
+          type: boolean
+        total:
+          type: integer
+          format: int64
+        vat:
+          type: integer
+          format: int64
+      required:
+      - customerId
+      - date
+      - erased
+      - id
+      - issuedAt
+      - kind
+      - number
+      - orderId
+      - reason
+      - test
+      - total
+      - vat
+    InvoiceWebhook:
+      type: object
+      properties:
+        data:
+          $ref: "#/components/schemas/AboutInvoice"
+        timestamp:
+          type: string
+          format: date-time
+        type:
+          type: string
+          enum:
+          - invoice.issued
+      required:
+      - data
+      - timestamp
+      - type
+    Invoicing:
+      type: object
+      properties:
+        closingText:
+          $ref: "#/components/schemas/LocalizedText"
+        enabled:
+          type: boolean
+        periods:
+          type: array
+          items:
+            $ref: "#/components/schemas/InvoicingPeriod"
+        prefix:
+          type: string
+        retentionYears:
+          type: integer
+          format: int32
+        vatNumber:
+          type: string
+      required:
+      - enabled
+      - periods
+      - retentionYears
+    InvoicingForm:
+      type: object
+      properties:
+        closingText:
+          $ref: "#/components/schemas/ShortText"
+        enabled:
+          type: boolean
+        prefix:
+          type: string
+          maxLength: 10
+          minLength: 0
+        retentionYears:
+          type: integer
+          format: int32
+          maximum: 30
+          minimum: 5
+        vatNumber:
+          type: string
+          maxLength: 30
+          minLength: 0
+      required:
+      - enabled
+    InvoicingPeriod:
+      type: object
+      properties:
+        from:
+          type: string
+          format: date-time
+        until:
+          type: string
+          format: date-time
+      required:
+      - from
     IssueCoupons:
       type: object
       properties:
@@ -17963,6 +18602,11 @@ components:
       - amount
       - id
       - means
+    LatestBillingAddress:
+      type: object
+      properties:
+        address:
+          $ref: "#/components/schemas/BillingAddress"
     Leave:
       type: object
       properties:
@@ -18492,6 +19136,20 @@ components:
           maxItems: 1000
           minItems: 0
           x-nullable: true
+    LostInvoices:
+      type: object
+      properties:
+        from:
+          type: string
+          format: date-time
+        lastNumber:
+          type: string
+        until:
+          type: string
+          format: date-time
+      required:
+      - from
+      - until
     LotReceipt:
       type: object
       properties:
@@ -19835,6 +20493,23 @@ components:
           type: boolean
       required:
       - open
+    OrderInvoices:
+      type: object
+      properties:
+        addressChangeable:
+          type: boolean
+        billingAddress:
+          $ref: "#/components/schemas/BillingAddress"
+        invoices:
+          type: array
+          items:
+            $ref: "#/components/schemas/InvoiceView"
+        pending:
+          type: boolean
+      required:
+      - addressChangeable
+      - invoices
+      - pending
     OrderView:
       type: object
       properties:
@@ -19997,6 +20672,10 @@ components:
       properties:
         account:
           $ref: "#/components/schemas/BankAccount"
+        qrCode:
+          $ref: "#/components/schemas/PaymentQrCode"
+        reference:
+          type: string
         ways:
           type: array
           items:
@@ -20322,6 +21001,18 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/Holder"
+        page:
+          $ref: "#/components/schemas/Page"
+      required:
+      - content
+      - page
+    PageOfInvoiceView:
+      type: object
+      properties:
+        content:
+          type: array
+          items:
+            $ref: "#/components/schemas/InvoiceView"
         page:
           $ref: "#/components/schemas/Page"
       required:
@@ -20877,6 +21568,17 @@ components:
       - customerId
       - id
       - outcome
+    PaymentQrCode:
+      type: object
+      properties:
+        amount:
+          type: integer
+          format: int64
+        image:
+          type: string
+      required:
+      - amount
+      - image
     PaymentRequest:
       type: object
       properties:
@@ -22980,6 +23682,7 @@ components:
           - DELIVERY
           - PICKUP
           - VAT
+          - INVOICES
           - TIMES_TO_PAY
           - LIMITS
           - AGE
@@ -23092,6 +23795,21 @@ components:
       - carrier
       - parcels
       - trackingNumber
+    ShippedVolume:
+      type: object
+      properties:
+        bottles:
+          type: integer
+          format: int64
+        bottlesWithoutSize:
+          type: integer
+          format: int64
+        litres:
+          type: number
+      required:
+      - bottles
+      - bottlesWithoutSize
+      - litres
     ShopLanguages:
       type: object
       properties:
@@ -23129,6 +23847,8 @@ components:
           $ref: "#/components/schemas/AgeRule"
         delivery:
           $ref: "#/components/schemas/DeliveryOffer"
+        invoices:
+          $ref: "#/components/schemas/Invoicing"
         languages:
           $ref: "#/components/schemas/ShopLanguages"
         limits:
@@ -23157,6 +23877,7 @@ components:
       required:
       - age
       - delivery
+      - invoices
       - languages
       - limits
       - look
@@ -23196,6 +23917,8 @@ components:
           type: string
         intro:
           $ref: "#/components/schemas/Translations"
+        invoices:
+          type: boolean
         languages:
           type: array
           items:
@@ -24251,6 +24974,37 @@ components:
       properties:
         percent:
           type: number
+    VatAmounts:
+      type: object
+      properties:
+        gross:
+          type: integer
+          format: int64
+        net:
+          type: integer
+          format: int64
+        vat:
+          type: integer
+          format: int64
+      required:
+      - gross
+      - net
+      - vat
+    VatAtRate:
+      type: object
+      properties:
+        amounts:
+          $ref: "#/components/schemas/VatAmounts"
+        country:
+          type: string
+        export:
+          type: boolean
+        vatPercent:
+          type: number
+      required:
+      - amounts
+      - country
+      - export
     VatForm:
       type: object
       properties:
@@ -24260,6 +25014,31 @@ components:
           minimum: 0
       required:
       - percent
+    VatReport:
+      type: object
+      properties:
+        from:
+          type: string
+          format: date
+        rates:
+          type: array
+          items:
+            $ref: "#/components/schemas/VatAtRate"
+        shipments:
+          type: array
+          items:
+            $ref: "#/components/schemas/CountryShipments"
+        total:
+          $ref: "#/components/schemas/VatAmounts"
+        until:
+          type: string
+          format: date
+      required:
+      - from
+      - rates
+      - shipments
+      - total
+      - until
     Violation:
       type: object
       properties:
@@ -24491,6 +25270,7 @@ components:
             - STOCK
             - SALES
             - CUSTOMERS
+            - INVOICES
         url:
           type: string
       required:
@@ -24522,7 +25302,8 @@ components:
             - STOCK
             - SALES
             - CUSTOMERS
-          maxItems: 6
+            - INVOICES
+          maxItems: 7
           minItems: 1
         url:
           type: string
@@ -24839,6 +25620,8 @@ components:
             $ref: "#/components/schemas/ZonePriceForm"
           maxItems: 12
           minItems: 1
+        vat:
+          $ref: "#/components/schemas/ZoneVatForm"
       required:
       - countries
       - name
@@ -24871,6 +25654,34 @@ components:
           minimum: 1
       required:
       - cost
+    ZoneVat:
+      type: object
+      properties:
+        kind:
+          type: string
+          enum:
+          - SHOP_RATE
+          - OWN_RATE
+          - EXPORT
+        percent:
+          type: number
+      required:
+      - kind
+    ZoneVatForm:
+      type: object
+      properties:
+        kind:
+          type: string
+          enum:
+          - SHOP_RATE
+          - OWN_RATE
+          - EXPORT
+        percent:
+          type: number
+          maximum: 100
+          minimum: 0
+      required:
+      - kind
     ZonesPreview:
       type: object
       properties:
@@ -24922,6 +25733,43 @@ webhooks:
           description: Turns the endpoint off.
       security: []
       summary: An account was deleted
+      tags:
+      - WebhookReceiver
+  invoice:
+    post:
+      operationId: receiveInvoiceWebhook
+      parameters:
+      - description: It is the same in each attempt.
+        in: header
+        name: webhook-id
+        required: true
+        schema:
+          type: string
+      - description: The Unix time of this attempt.
+        in: header
+        name: webhook-timestamp
+        required: true
+        schema:
+          type: string
+      - description: See Standard Webhooks.
+        in: header
+        name: webhook-signature
+        required: true
+        schema:
+          type: string
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/InvoiceWebhook"
+        required: true
+      responses:
+        "204":
+          description: Any status from 200 to 299 confirms the event.
+        "410":
+          description: Turns the endpoint off.
+      security: []
+      summary: An invoice or a credit note was issued
       tags:
       - WebhookReceiver
   order:
@@ -25260,9 +26108,14 @@ x-tagGroups:
   tags:
   - Today
   - SalesReport
+  - VatReport
   - Statement
   - PaymentDifference
   - SecondPayment
+- name: Issue invoices
+  tags:
+  - Invoice
+  - OrderInvoice
 - name: Set up the shop
   tags:
   - Shop

@@ -101,6 +101,9 @@ export interface paths {
     "/api/auth/refresh": {
         post: operations["authRefresh"];
     };
+    "/api/billing-addresses/latest": {
+        get: operations["orderInvoiceLatestBillingAddress"];
+    };
     "/api/carriers": {
         get: operations["fulfilmentCarriers"];
     };
@@ -333,6 +336,21 @@ export interface paths {
     "/api/fulfilment": {
         get: operations["fulfilmentOffered"];
     };
+    "/api/invoices": {
+        get: operations["invoiceList"];
+    };
+    "/api/invoices/archive": {
+        get: operations["invoiceArchive"];
+    };
+    "/api/invoices/status": {
+        get: operations["invoiceStatus"];
+    };
+    "/api/invoices/{id}": {
+        get: operations["invoiceFind"];
+    };
+    "/api/invoices/{id}/pdf": {
+        get: operations["invoiceDownload"];
+    };
     "/api/keys": {
         get: operations["apiKeyKeys"];
         post: operations["apiKeyCreate"];
@@ -394,6 +412,9 @@ export interface paths {
     "/api/orders/{id}/address": {
         put: operations["fulfilmentChangeAddress"];
     };
+    "/api/orders/{id}/billing-address": {
+        put: operations["orderInvoicePutBillingAddress"];
+    };
     "/api/orders/{id}/box": {
         get: operations["fulfilmentFind"];
         put: operations["fulfilmentAdd"];
@@ -416,6 +437,9 @@ export interface paths {
     };
     "/api/orders/{id}/fulfilment": {
         put: operations["fulfilmentChoose"];
+    };
+    "/api/orders/{id}/invoices": {
+        get: operations["orderInvoiceFind"];
     };
     "/api/orders/{id}/money-entries": {
         post: operations["moneyEntryRecord"];
@@ -650,6 +674,9 @@ export interface paths {
     "/api/reports/sales": {
         get: operations["salesReportSales"];
     };
+    "/api/reports/vat": {
+        get: operations["vatReportVat"];
+    };
     "/api/restock-subscriptions": {
         get: operations["restockSubscriptionAll"];
     };
@@ -723,6 +750,9 @@ export interface paths {
     };
     "/api/settings/delivery/previews": {
         post: operations["settingsPreviewZones"];
+    };
+    "/api/settings/invoices": {
+        put: operations["settingsSaveInvoices"];
     };
     "/api/settings/languages": {
         put: operations["settingsSaveLanguages"];
@@ -940,6 +970,9 @@ export interface webhooks {
     customer: {
         post: operations["receiveCustomerWebhook"];
     };
+    invoice: {
+        post: operations["receiveInvoiceWebhook"];
+    };
     order: {
         post: operations["receiveOrderWebhook"];
     };
@@ -963,6 +996,15 @@ export interface components {
     schemas: {
         AboutCustomer: {
             customerId: string;
+        };
+        AboutInvoice: {
+            amount: number;
+            corrects?: string;
+            invoiceId: string;
+            kind: "INVOICE" | "CREDIT_NOTE";
+            number: string;
+            orderId: string;
+            orderNumber: string;
         };
         AboutMoney: {
             amount: number;
@@ -1192,6 +1234,17 @@ export interface components {
             bank: string;
             holder: string;
             number: string;
+        };
+        BillingAddress: {
+            businessNumber?: string;
+            company?: string;
+            country: string;
+            line1: string;
+            line2?: string;
+            name: string;
+            postalCode?: string;
+            town?: string;
+            vatNumber?: string;
         };
         BlockReason: {
             reason: string;
@@ -1425,6 +1478,7 @@ export interface components {
         Conditions: {
             deliveryCost: number;
             deliveryFreeFrom?: number;
+            export?: boolean;
             vatPercent?: number;
             withdrawalDays: number;
         };
@@ -1454,11 +1508,18 @@ export interface components {
         CountryRules: {
             country: string;
             currency: string;
+            invoiceYears: number;
+            invoices: boolean;
             minimumAge: number;
             pricePerLitre: boolean;
             vatPercent?: number;
             withdrawalDaysMin: number;
             zone: string;
+        };
+        CountryShipments: {
+            country: string;
+            refunded: components["schemas"]["ShippedVolume"];
+            sent: components["schemas"]["ShippedVolume"];
         };
         CreateCampaign: {
             discount: components["schemas"]["Discount"];
@@ -1596,6 +1657,7 @@ export interface components {
         };
         DeliveryQuote: {
             cost: number;
+            export?: boolean;
             freeFrom?: number;
         };
         DeliveryZone: {
@@ -1604,6 +1666,7 @@ export interface components {
             name?: string;
             postalCodes: string[];
             prices: components["schemas"]["DeliveryPrice"][];
+            vat?: components["schemas"]["ZoneVat"];
         };
         DirectPayment: {
             entries?: components["schemas"]["MoneyEntry"][];
@@ -1659,6 +1722,10 @@ export interface components {
         EditDeliveryForm: {
             basedOn: number;
             value: components["schemas"]["DeliveryForm"];
+        };
+        EditInvoicingForm: {
+            basedOn: number;
+            value: components["schemas"]["InvoicingForm"];
         };
         EditLanguagesForm: {
             basedOn: number;
@@ -2036,6 +2103,60 @@ export interface components {
             email: string;
             role: "CUSTOMER" | "CELLAR" | "SUPPORT" | "ACCOUNTING" | "ADMIN";
         };
+        InvoiceFailure: {
+            attempts: number;
+            error: string;
+            nextAttemptAt: string;
+            orderId: string;
+        };
+        InvoiceStatus: {
+            dataLoss?: components["schemas"]["LostInvoices"];
+            enabled: boolean;
+            failing: number;
+            failures: components["schemas"]["InvoiceFailure"][];
+            withMissingLetters: components["schemas"]["InvoiceView"][];
+        };
+        InvoiceView: {
+            buyer?: string;
+            corrects?: string;
+            customerId: string;
+            date: string;
+            erased: boolean;
+            id: string;
+            issuedAt: string;
+            kind: "INVOICE" | "CREDIT_NOTE";
+            missingLetters?: string;
+            number: string;
+            orderId: string;
+            reason: "PAYMENT" | "REFUND" | "CHARGEBACK" | "CORRECTION" | "VAT_CHANGE" | "BUYER_CHANGE";
+            test: boolean;
+            total: number;
+            vat: number;
+        };
+        InvoiceWebhook: {
+            data: components["schemas"]["AboutInvoice"];
+            timestamp: string;
+            type: "invoice.issued";
+        };
+        Invoicing: {
+            closingText?: components["schemas"]["LocalizedText"];
+            enabled: boolean;
+            periods: components["schemas"]["InvoicingPeriod"][];
+            prefix?: string;
+            retentionYears: number;
+            vatNumber?: string;
+        };
+        InvoicingForm: {
+            closingText?: components["schemas"]["ShortText"];
+            enabled: boolean;
+            prefix?: string;
+            retentionYears?: number;
+            vatNumber?: string;
+        };
+        InvoicingPeriod: {
+            from: string;
+            until?: string;
+        };
         IssueCoupons: {
             quantity: number;
         };
@@ -2061,6 +2182,9 @@ export interface components {
             amount: number;
             id: string;
             means: "CASH" | "CARD" | "TRANSFER";
+        };
+        LatestBillingAddress: {
+            address?: components["schemas"]["BillingAddress"];
         };
         Leave: {
             password: string;
@@ -2208,6 +2332,11 @@ export interface components {
         Lookup: {
             emails?: string[];
             ids?: string[];
+        };
+        LostInvoices: {
+            from: string;
+            lastNumber?: string;
+            until: string;
         };
         LotReceipt: {
             receipt: string;
@@ -2568,6 +2697,12 @@ export interface components {
         OpeningForm: {
             open: boolean;
         };
+        OrderInvoices: {
+            addressChangeable: boolean;
+            billingAddress?: components["schemas"]["BillingAddress"];
+            invoices: components["schemas"]["InvoiceView"][];
+            pending: boolean;
+        };
         OrderView: {
             addressChangedAt?: string;
             bought?: components["schemas"]["BoughtLine"][];
@@ -2711,6 +2846,10 @@ export interface components {
         };
         PageOfHolder: {
             content: components["schemas"]["Holder"][];
+            page: components["schemas"]["Page"];
+        };
+        PageOfInvoiceView: {
+            content: components["schemas"]["InvoiceView"][];
             page: components["schemas"]["Page"];
         };
         PageOfListed: {
@@ -2890,7 +3029,6 @@ export interface components {
             outcome: string;
         };
         PaymentQrCode: {
-            /** Format: int64 */
             amount: number;
             image: string;
         };
@@ -3480,7 +3618,7 @@ export interface components {
             };
             changedBy: string;
             changedByName: string;
-            section: "OPENING" | "LOOK" | "MERCHANT" | "REGION" | "TERMS" | "PRIVACY" | "DELIVERY" | "PICKUP" | "VAT" | "TIMES_TO_PAY" | "LIMITS" | "AGE" | "LANGUAGES" | "WAYS_TO_PAY";
+            section: "OPENING" | "LOOK" | "MERCHANT" | "REGION" | "TERMS" | "PRIVACY" | "DELIVERY" | "PICKUP" | "VAT" | "INVOICES" | "TIMES_TO_PAY" | "LIMITS" | "AGE" | "LANGUAGES" | "WAYS_TO_PAY";
             version: number;
         };
         SettingsView: {
@@ -3512,6 +3650,11 @@ export interface components {
             parcels: components["schemas"]["Parcel"][];
             trackingNumber: string;
         };
+        ShippedVolume: {
+            bottles: number;
+            bottlesWithoutSize: number;
+            litres: number;
+        };
         ShopLanguages: {
             offered: ("ko" | "en" | "fr")[];
         };
@@ -3524,6 +3667,7 @@ export interface components {
         ShopSettings: {
             age: components["schemas"]["AgeRule"];
             delivery: components["schemas"]["DeliveryOffer"];
+            invoices: components["schemas"]["Invoicing"];
             languages: components["schemas"]["ShopLanguages"];
             limits: components["schemas"]["CustomerLimits"];
             look: components["schemas"]["Look"];
@@ -3550,6 +3694,7 @@ export interface components {
             currencyDigits: number;
             email?: string;
             intro?: components["schemas"]["Translations"];
+            invoices?: boolean;
             languages?: ("ko" | "en" | "fr")[];
             logo?: string;
             mailOrderNumber?: string;
@@ -3844,8 +3989,26 @@ export interface components {
         Vat: {
             percent?: number;
         };
+        VatAmounts: {
+            gross: number;
+            net: number;
+            vat: number;
+        };
+        VatAtRate: {
+            amounts: components["schemas"]["VatAmounts"];
+            country: string;
+            export: boolean;
+            vatPercent?: number;
+        };
         VatForm: {
             percent: number;
+        };
+        VatReport: {
+            from: string;
+            rates: components["schemas"]["VatAtRate"][];
+            shipments: components["schemas"]["CountryShipments"][];
+            total: components["schemas"]["VatAmounts"];
+            until: string;
         };
         Violation: {
             detail: string;
@@ -4002,6 +4165,7 @@ export interface components {
             name: string;
             postalCodes: string[];
             prices: components["schemas"]["ZonePriceForm"][];
+            vat?: components["schemas"]["ZoneVatForm"];
         };
         ZonePreview: {
             conflictsWith?: number;
@@ -4010,6 +4174,14 @@ export interface components {
         ZonePriceForm: {
             cost: number;
             upTo?: number;
+        };
+        ZoneVat: {
+            kind: "SHOP_RATE" | "OWN_RATE" | "EXPORT";
+            percent?: number;
+        };
+        ZoneVatForm: {
+            kind: "SHOP_RATE" | "OWN_RATE" | "EXPORT";
+            percent?: number;
         };
         ZonesPreview: {
             place?: components["schemas"]["PlacePreview"];
@@ -4611,6 +4783,16 @@ export interface operations {
             200: {
                 content: {
                     "application/json": components["schemas"]["TokenPair"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    orderInvoiceLatestBillingAddress: {
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["LatestBillingAddress"];
                 };
             };
             default: components["responses"]["Problem"];
@@ -6186,6 +6368,79 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
+    invoiceList: {
+        parameters: {
+            query?: {
+                month?: string;
+                page?: number;
+                size?: number;
+                after?: string | null;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["PageOfInvoiceView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    invoiceArchive: {
+        parameters: {
+            query: {
+                month: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/zip": string;
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    invoiceStatus: {
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["InvoiceStatus"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    invoiceFind: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["InvoiceView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    invoiceDownload: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/pdf": string;
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
     apiKeyKeys: {
         parameters: {
             query?: {
@@ -6537,6 +6792,26 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
+    orderInvoicePutBillingAddress: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["BillingAddress"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["OrderInvoices"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
     fulfilmentFind: {
         parameters: {
             path: {
@@ -6692,6 +6967,21 @@ export interface operations {
             200: {
                 content: {
                     "application/json": components["schemas"]["OrderView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    orderInvoiceFind: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["OrderInvoices"];
                 };
             };
             default: components["responses"]["Problem"];
@@ -8231,6 +8521,22 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
+    vatReportVat: {
+        parameters: {
+            query: {
+                from: string;
+                until: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["VatReport"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
     restockSubscriptionAll: {
         responses: {
             200: {
@@ -8602,6 +8908,21 @@ export interface operations {
             200: {
                 content: {
                     "application/json": components["schemas"]["ZonesPreview"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    settingsSaveInvoices: {
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["EditInvoicingForm"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["SettingsView"];
                 };
             };
             default: components["responses"]["Problem"];
@@ -9785,6 +10106,26 @@ export interface operations {
         requestBody: {
             content: {
                 "application/json": components["schemas"]["CustomerWebhook"];
+            };
+        };
+        responses: {
+            204: {
+            };
+            410: {
+            };
+        };
+    };
+    receiveInvoiceWebhook: {
+        parameters: {
+            header: {
+                "webhook-id": string;
+                "webhook-timestamp": string;
+                "webhook-signature": string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["InvoiceWebhook"];
             };
         };
         responses: {
