@@ -11791,7 +11791,7 @@ paths:
   /api/settings/invoices:
     put:
       description: |-
-        Each payment that is booked while `enabled` is true gets an invoice. Invoices need the seller's particulars and a `vatNumber`. A `prefix` has capital letters, digits and hyphens, and a new one begins a new series of numbers. `value` is the whole section, and `basedOn` is the `version` that was read.
+        Each payment that is booked while `enabled` is true gets an invoice. Invoices need the seller's particulars, and a `vatNumber` unless these have a `businessNumber`. A `prefix` has capital letters, digits and hyphens, and a new one begins a new series of numbers. `value` is the whole section, and `basedOn` is the `version` that was read.
 
         **Roles:** `ADMIN`.
 

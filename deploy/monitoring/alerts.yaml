@@ -326,6 +326,14 @@ groups:
         annotations:
           summary: "{{ $value }} refunds have failed, and wait for staff"
           runbook_url: docs/runbook.md#a-refund-hangs-or-has-failed
+      - alert: InvoicesNotIssued
+        expr: max(winemall_invoices_failing) > 0 or min(winemall_invoices_delay_seconds) > 900
+        for: 15m
+        labels:
+          severity: ticket
+        annotations:
+          summary: "Invoices or credit notes are not being issued"
+          runbook_url: docs/runbook.md#invoices-are-not-issued
       - alert: PaymentsDiffer
         expr: max(winemall_payment_differences) > 0
         for: 2m

@@ -438,6 +438,30 @@ tests:
           - exp_labels: {severity: ticket}
             exp_annotations: {summary: "2 refunds have failed, and wait for staff"}
 
+  - name: "InvoicesNotIssued: a failure that a retry mends does not count"
+    interval: 1m
+    input_series:
+      - {series: 'winemall_invoices_failing', values: 1 1 0 0 0 1x20}
+    alert_rule_test:
+      - {alertname: InvoicesNotIssued, eval_time: 19m}
+      - alertname: InvoicesNotIssued
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {severity: ticket}
+            exp_annotations: {summary: "Invoices or credit notes are not being issued"}
+
+  - name: "InvoicesNotIssued: documents may wait for a release"
+    interval: 1m
+    input_series:
+      - {series: 'winemall_invoices_delay_seconds', values: 660+60x25}
+    alert_rule_test:
+      - {alertname: InvoicesNotIssued, eval_time: 19m}
+      - alertname: InvoicesNotIssued
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {severity: ticket}
+            exp_annotations: {summary: "Invoices or credit notes are not being issued"}
+
   - name: "PaymentsDiffer: differences stay for hours"
     interval: 1m
     input_series:

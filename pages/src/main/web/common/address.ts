@@ -12,8 +12,11 @@ const CODE_AFTER_TOWN = `
   IN IO IQ IR JE JO JP KE KH KR LB LK LS LV MH MM MN MP MT MV NF NG NP NZ PG
   PK PN PR PW SA SG SH SO SZ TC TH TW UM US VE VI VN ZA`;
 
+/** A billing address has no recipient and no phone. */
+type Place = Partial<Address> & Omit<Address, "recipient" | "phone">;
+
 /** Formats an address as one line. The country is named only if it is not the shop's own. */
-export function placeIn({ line1, line2, town, postalCode, country }: Address) {
+export function placeIn({ line1, line2, town, postalCode, country }: Place) {
   const locality = CODE_AFTER_TOWN.includes(country) ? [town, postalCode] : [postalCode, town];
   return [line1, line2, locality.join(" ").trim(), country !== shop.country && countryName(country)]
     .filter(Boolean)

@@ -40,6 +40,10 @@ export type Withdrawal = Api["Withdrawal"];
 export type ReturnReason = Withdrawal["reason"];
 export type Withdrawals = Api["Withdrawals"];
 
+/** An invoice or a credit note. */
+export type Invoice = Api["InvoiceView"];
+export type BillingAddress = Api["BillingAddress"];
+
 export type Campaign = Api["Campaign"];
 export type Coupon = Api["OwnCoupon"];
 export type Discount = Api["Discount"];

@@ -9,6 +9,7 @@ import type { Today } from "./api";
 import { Board } from "./Board";
 import { Figure } from "./Fact";
 import { useMoneyTasks, usePaymentFaults } from "./order/PaymentsPage";
+import { useInvoiceTasks } from "./invoice/InvoicesPage";
 import paths from "./paths.json";
 import { EventState } from "./release/EventState";
 import { sumOf } from "./release/sumOf";
@@ -135,7 +136,7 @@ function ToDecide({ events }: { events: SaleEvent[] | undefined }) {
   const webhooks = useLoaded(may("integrations") ? "/api/webhooks" : undefined, pace);
   const payments = usePaymentFaults();
 
-  const items = useMoneyTasks();
+  const items = [...useMoneyTasks(), ...useInvoiceTasks()];
   const count = (
     { data }: Loaded<{ page: Api["Page"] }>,
     href: string,

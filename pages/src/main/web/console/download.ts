@@ -6,6 +6,7 @@ const TYPES = {
   csv: "text/csv",
   ndjson: "application/x-ndjson",
   xlsx: "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
+  zip: "application/zip",
 };
 
 /** Saves a response of the API as a file. The extension of `name` chooses the format. */

@@ -45,6 +45,8 @@ import { SalesPage } from "./reports/SalesPage";
 import { VatPage } from "./reports/VatPage";
 import { may, type Area } from "./staff";
 import { DeliverySettingsPage } from "./settings/DeliverySettingsPage";
+import { InvoicesPage } from "./invoice/InvoicesPage";
+import { InvoiceSettingsPage } from "./settings/InvoiceSettingsPage";
 import { LegalSettingsPage } from "./settings/LegalSettingsPage";
 import { OrderSettingsPage } from "./settings/OrderSettingsPage";
 import { SettingsHistoryPage } from "./settings/SettingsHistoryPage";
@@ -81,6 +83,7 @@ const pages: Record<keyof typeof paths, [partOf: Area, Page: ComponentType<any>]
   returns: ["returns", ReturnsPage],
   payments: ["payments", PaymentsPage],
   transfers: ["transfers", TransfersPage],
+  invoices: ["invoices", InvoicesPage],
   orders: ["orders", OrdersPage],
   order: ["orders", OrderPage],
   events: ["events", EventsPage],
@@ -108,6 +111,7 @@ const pages: Record<keyof typeof paths, [partOf: Area, Page: ComponentType<any>]
   settings: ["settings", ShopSettingsPage],
   deliverySettings: ["deliverySettings", DeliverySettingsPage],
   orderSettings: ["orderSettings", OrderSettingsPage],
+  invoiceSettings: ["invoiceSettings", InvoiceSettingsPage],
   legalSettings: ["legalSettings", LegalSettingsPage],
   settingsHistory: ["settingsHistory", SettingsHistoryPage],
   holidays: ["holidays", HolidaysPage],

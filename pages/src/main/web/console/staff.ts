@@ -47,11 +47,13 @@ const MENU = {
     vat: ["GET /api/reports/vat"],
     payments: ["GET /api/payments/statement"],
     transfers: ["POST /api/orders/{id}/money-entries", "GET /api/payments/statement"],
+    invoices: ["GET /api/invoices"],
   },
   settings: {
     settings: ["GET /api/settings"],
     deliverySettings: ["PUT /api/settings/delivery"],
     orderSettings: ["PUT /api/settings/times-to-pay"],
+    invoiceSettings: ["PUT /api/settings/invoices"],
     legalSettings: ["PUT /api/settings/terms"],
     holidays: ["PUT /api/closure"],
     staff: ["GET /api/staff"],

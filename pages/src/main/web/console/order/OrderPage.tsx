@@ -9,6 +9,7 @@ import type { LogEntry, Saga } from "../api";
 import { Fact } from "../Fact";
 import { Runbook } from "../Runbook";
 import { Since } from "../Since";
+import { OrderInvoices } from "../invoice/OrderInvoices";
 import { Section } from "../Section";
 import { isBarredFrom, may, onlyReads } from "../staff";
 import { text } from "../text";
@@ -114,6 +115,7 @@ export function OrderPage({ id }: { id: string }) {
       <MoneyEntries order={order.data} reload={reload} />
       <Returns withdrawals={withdrawals} reload={reload} />
       <Refunds orderId={id} refunds={refunds.data ?? []} reload={reload} />
+      {may("invoices") && <OrderInvoices order={order.data} />}
       <Replacements orders={replacements.data ?? []} />
       <StaffActions id={id} />
       {it && (

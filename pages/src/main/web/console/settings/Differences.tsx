@@ -17,7 +17,9 @@ export function labelOf(section: SectionName, field: string) {
 /** Lists the fields that differ after a change of the settings, each with its old and new value. */
 export function Differences({ of: { section, before = {}, after } }: { of: SettingsChange }) {
   const changed = Object.keys({ ...words.fields[section], ...before, ...after }).filter(
-    (field) => JSON.stringify(before[field]) !== JSON.stringify(after[field]),
+    // The periods of invoices only repeat when they were turned on and off.
+    (field) =>
+      field !== "periods" && JSON.stringify(before[field]) !== JSON.stringify(after[field]),
   );
   if (changed.length === 0) return <p class="soft">{words.confirmed}</p>;
   return (
@@ -95,6 +97,7 @@ function inWords(section: SectionName, field: string, value: unknown): string {
     case "account":
       return Object.values(value as Api["BankAccount"]).join(", ");
     case "intro":
+    case "closingText":
       return versions(value as Api["Translations"]);
     case "adultCheck":
       return words.adultChecks[value as Api["AgeRule"]["adultCheck"]];

@@ -36,6 +36,7 @@ export function SettingsBoard({ title, children }: BoardProps) {
 const PATHS = {
   AGE: "/api/settings/age",
   DELIVERY: "/api/settings/delivery",
+  INVOICES: "/api/settings/invoices",
   LANGUAGES: "/api/settings/languages",
   LIMITS: "/api/settings/limits",
   LOOK: "/api/settings/look",

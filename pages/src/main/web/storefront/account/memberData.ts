@@ -2,6 +2,7 @@ import type { PageOf } from "../../common/api";
 import { apiPath, atPage, type ListPath, type PathFor, type RowOf } from "../../common/apiPath";
 import { getIfExists } from "../../common/getIfExists";
 import { retryWhenLimited } from "../../common/retryWhenLimited";
+import { shop } from "../../common/shop";
 
 const size = 100;
 
@@ -15,6 +16,9 @@ export async function memberData() {
       timeline: await load(apiPath("/api/orders/{id}/timeline", { id })),
       refunds: await load(apiPath("/api/orders/{id}/refunds", { id })),
       withdrawals: await load(apiPath("/api/orders/{id}/withdrawals", { id })),
+      ...(shop.invoices !== undefined && {
+        billing: await load(apiPath("/api/orders/{id}/invoices", { id })),
+      }),
     });
   }
   return {

@@ -20,6 +20,7 @@ import type { BasketLine } from "./basket";
 import { CouponCode } from "./CouponCode";
 import { buy, interruptedPurchase, type Purchase } from "./purchase";
 import { Sum } from "./Sum";
+import { useBillingChoice } from "./useBillingChoice";
 import { useBuyer } from "./useBuyer";
 import { useCheckoutStart } from "./useCheckoutStart";
 
@@ -59,6 +60,7 @@ export function Checkout({ lines, onRefused, children }: Props) {
     recipient: buyer.name,
   });
   const box = useBoxChoice(isDelivery && !!known);
+  const billing = useBillingChoice(interrupted?.purchase.plan.billingAddress);
   const method = useMethodChoice(start.ways, {
     isDelivery,
     movesDeadline: true,
@@ -88,6 +90,7 @@ export function Checkout({ lines, onRefused, children }: Props) {
 
   const order = () => {
     if (!buyer.reportValidity() || (form.current && !form.current.reportValidity())) return;
+    if (!billing.reportValidity()) return;
     const confirmed = age.confirm();
     if (!confirmed) return;
     const fulfilment = fulfilmentIn(form.current);
@@ -102,7 +105,7 @@ export function Checkout({ lines, onRefused, children }: Props) {
         ...(coupon && { couponCode: coupon.code }),
         ...(fulfilment && { fulfilment }),
       },
-      plan: { total, way: method.chosen, box: box.chosen },
+      plan: { total, way: method.chosen, box: box.chosen, billingAddress: billing.address() },
     });
   };
 
@@ -119,6 +122,7 @@ export function Checkout({ lines, onRefused, children }: Props) {
             <div class="stack" hidden={buyer.isLoggingIn}>
               {fields}
               {box.fields}
+              {billing.fields}
               {total > 0 && method.field}
               {total > 0 && isOffline && !known?.emailConfirmed && (
                 <p class="notice">{text.confirmAfterwards}</p>

@@ -9,10 +9,12 @@ import { ChangeAddress, hasOpenAddress } from "../../common/ChangeAddress";
 import { amount, longDay, money, time } from "../../common/format";
 import { localized } from "../../common/language";
 import { Label } from "../../common/pictures";
+import { shop } from "../../common/shop";
 import { useLoaded } from "../../common/useLoaded";
 import { CancelLineButton } from "./CancelLineButton";
 import { hasEnded, unitsOf } from "../../common/orderFacts";
 import { GiveBack, useWithdrawals } from "./GiveBack";
+import { Invoices } from "./Invoices";
 import { OrderAgain } from "./OrderAgain";
 import type { OrderProps } from "./OrderProps";
 import { orderedTitleOf, titleOf } from "../../common/wineTexts";
@@ -96,6 +98,7 @@ export function OrderSummary({
         <ChangeFulfilment order={order} reload={reload} />
       )}
       {order.packedAt && order.status === "PREPARING" && <p class="soft">{delivery.packed}</p>}
+      {shop.invoices !== undefined && !order.replaces && <Invoices order={order} />}
       {canBeRepeated(order) && (
         <div class="row">
           <OrderAgain order={order} />

@@ -1,4 +1,4 @@
-import type { PaymentMethod } from "../../common/api";
+import type { BillingAddress, PaymentMethod } from "../../common/api";
 
 /** What the customer has agreed to with the button of the checkout. */
 export type PaymentPlan = {
@@ -8,6 +8,7 @@ export type PaymentPlan = {
   way: PaymentMethod | undefined;
   /** The id of the earlier order into whose box this one goes. */
   box: string | undefined;
+  billingAddress?: BillingAddress | undefined;
   /** Whether the plan has been tried. It is never tried twice, or the back button would not work. */
   isSpent?: boolean;
 };

@@ -1,5 +1,6 @@
 import { useEffect, useState } from "preact/hooks";
 import type { Order } from "../../common/api";
+import { saveBillingAddress } from "../../common/invoices";
 import { repeatWhileAway } from "../../common/postOnce";
 import { useAction } from "../../common/useAction";
 import { addToBox } from "./Box";
@@ -55,7 +56,8 @@ export function usePaymentPlan({ order, reload }: OrderProps) {
  *
  * @returns the session at the payment provider, if the customer is to go there
  */
-async function follow({ total, way, box }: PaymentPlan, placed: Order) {
+async function follow({ total, way, box, billingAddress }: PaymentPlan, placed: Order) {
+  if (billingAddress) await repeatWhileAway(() => saveBillingAddress(placed, billingAddress));
   const order = box && !placed.boxId ? await repeatWhileAway(() => addToBox(placed, box)) : placed;
   if (!way || !order.fulfilment || order.total !== total) return undefined;
   if (way !== "PROVIDER") {

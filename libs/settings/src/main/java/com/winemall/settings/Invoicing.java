@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Whether the shop issues invoices, and what they say beside the seller's particulars (ADR 103).
 ///
-/// @param vatNumber the seller's; invoices cannot be turned on without it
+/// @param vatNumber the seller's; invoices need it, or else the seller's business number
 /// @param prefix stands before the year in each number
 /// @param retentionYears after the end of its year, for which a document outlives a deleted account
 /// @param closingText stands at the end of each document

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// @param buyer the company or the person; absent once the document is erased
 /// @param total with VAT
 /// @param test whether it belongs to a payment in trial mode
-/// @param missingLetters those that the PDF shows as their code points, because no font has them
+/// @param missingLetters those for which the PDF shows a box, because its font lacks them
 /// @param erased whether its content and its PDF are gone, which happens after the retention period
 ///   if its customer has deleted the account
 record InvoiceView(

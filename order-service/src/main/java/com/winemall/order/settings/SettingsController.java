@@ -252,8 +252,9 @@ class SettingsController {
             description =
                     """
                     Each payment that is booked while `enabled` is true gets an invoice. Invoices
-                    need the seller's particulars and a `vatNumber`. A `prefix` has capital letters,
-                    digits and hyphens, and a new one begins a new series of numbers.
+                    need the seller's particulars, and a `vatNumber` unless these have a
+                    `businessNumber`. A `prefix` has capital letters, digits and hyphens, and a new
+                    one begins a new series of numbers.
                     `value` is the whole section, and `basedOn` is the `version` that was read.
                     """)
     @RolesAllowed("ADMIN")

@@ -97,9 +97,16 @@ class SettingsRules {
         }
         if (invoices.enabled()) {
             requireSeller(after, "each invoice");
-            if (invoices.vatNumber() == null) {
-                throw ProblemException.invalid("value.vatNumber", "is required by law");
-            }
+        }
+        requireTaxNumber("value.vatNumber", after);
+    }
+
+    private static void requireTaxNumber(String field, ShopSettings after) {
+        if (after.invoices().enabled()
+                && after.invoices().vatNumber() == null
+                && after.merchant().businessNumber() == null) {
+            throw ProblemException.invalid(
+                    field, "is required, because an invoice names a VAT number or a business number");
         }
     }
 
@@ -116,6 +123,7 @@ class SettingsRules {
                             .map(name -> new InvalidField("value." + name, "is required by law"))
                             .toList());
         }
+        requireTaxNumber("value.businessNumber", after);
     }
 
     private void checkRegion(ShopRegion before, ShopSettings after) {

@@ -196,6 +196,11 @@ public final class Merchant {
                 });
     }
 
+    /// Turns invoices on until the test ends, and waits until the pages know it.
+    public void issueInvoices() {
+        changeAccess("invoices", it -> it.put("enabled", true));
+    }
+
     /// Changes a section of the shop's settings until the test ends. order-service uses the change
     /// at once, and the other services within a second or two.
     ///

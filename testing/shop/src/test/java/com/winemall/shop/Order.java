@@ -50,6 +50,14 @@ public record Order(Shopper customer, String id) {
         return customer.login().post(path() + "/payment", Map.of("method", "CARD", "token", card));
     }
 
+    /// Waits until the order has this many invoices and credit notes, and returns them.
+    public JsonNode awaitInvoices(int count) {
+        return eventually()
+                .until(
+                        () -> customer.login().get(path() + "/invoices").body().path("invoices"),
+                        it -> it.size() == count);
+    }
+
     public void cancel() {
         customer.login().post(path() + "/cancellation", Map.of()).expect(202);
     }

@@ -10,7 +10,7 @@ import java.util.List;
 /// loads them.
 public final class InvoiceRenderer {
 
-    /// Takes much CPU time, so call it outside a transaction.
+    /// Takes much CPU time, so do not call it while a customer waits.
     public Rendered render(Invoice invoice) {
         var texts = new InvoiceTexts(invoice);
         try {

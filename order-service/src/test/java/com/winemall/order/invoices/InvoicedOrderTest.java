@@ -1,0 +1,210 @@
+package com.winemall.order.invoices;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.Language;
+import com.winemall.contracts.LocalizedText;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.PaymentMethod;
+import com.winemall.contracts.ProductId;
+import com.winemall.order.backoffice.statement.AmountBreakdown.Wine;
+import com.winemall.order.backoffice.statement.Booking;
+import com.winemall.order.backoffice.statement.Booking.Kind;
+import com.winemall.order.invoices.document.Invoice;
+import com.winemall.settings.DeliveryZone;
+import com.winemall.settings.InitialSettings;
+import com.winemall.settings.Invoicing;
+import com.winemall.settings.SectionBuilder;
+import com.winemall.settings.ShopSettings;
+import com.winemall.settings.ZoneVat;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+class InvoicedOrderTest {
+
+    private static final Instant ON = Instant.parse("2027-03-01T10:00:00Z");
+    private static final Instant OFF = ON.plus(Duration.ofDays(10));
+    private static final OrderId ORDER = new OrderId(new UUID(1, 1));
+    private static final Wine BAROLO =
+            new Wine(new ProductId(new UUID(0, 1)), LocalizedText.of("Barolo", "바롤로"), 1_200, 1);
+    private static final Invoice.Buyer JANE = new Invoice.Buyer("Jane", null, null, null, null);
+    private static final Invoice.Buyer BISTRO =
+            new Invoice.Buyer("Jane", "Bistro", null, null, "FR40303265045");
+
+    private ShopSettings shop = InitialSettings.of(Map.of());
+    private final Invoicing invoicing = turned(turned(shop.invoices(), true, ON), false, OFF);
+    private final List<Booking> bookings = new ArrayList<>();
+    private final List<IssuedDocument> issued = new ArrayList<>();
+    private final AtomicInteger numbers = new AtomicInteger();
+    private @Nullable String country;
+
+    @Test
+    void a_payment_gets_an_invoice_and_a_refund_a_credit_note_that_names_it() {
+        book(Kind.PAYMENT, ON, 3);
+        book(Kind.REFUND, ON.plus(Duration.ofDays(2)), -1);
+
+        assertThat(issue()).containsExactly("1 INVOICE 3600 Jane", "2 CREDIT_NOTE 1200 Jane for 1");
+        var creditNote = issued.getLast().content();
+        assertThat(creditNote.lines())
+                .containsExactly(Invoice.Line.wine("바롤로", 1, 1, 1_200, 1_200, 200));
+        assertThat(creditNote.payment().date()).isEqualTo("2027-03-03");
+        assertThat(issue()).isEmpty();
+    }
+
+    @Test
+    void an_order_that_was_paid_while_invoices_were_off_gets_no_document() {
+        book(Kind.PAYMENT, ON.minusSeconds(1), 3);
+        book(Kind.CORRECTION, ON.plusSeconds(1), -3);
+        book(Kind.PAYMENT, OFF, 3);
+
+        assertThat(issue()).isEmpty();
+    }
+
+    @Test
+    void an_invoice_gets_its_credit_note_after_invoices_were_turned_off() {
+        book(Kind.PAYMENT, OFF.minusSeconds(1), 3);
+        book(Kind.CHARGEBACK, OFF.plusSeconds(1), -3);
+
+        assertThat(issue()).containsExactly("1 INVOICE 3600 Jane", "2 CREDIT_NOTE 3600 Jane for 1");
+    }
+
+    @Test
+    void two_refunds_of_the_same_moment_get_a_credit_note_each() {
+        book(Kind.PAYMENT, ON, 3);
+        book(Kind.REFUND, ON, -1);
+        issue();
+        book(Kind.REFUND, ON, -1);
+
+        assertThat(issue()).containsExactly("3 CREDIT_NOTE 1200 Jane for 1");
+    }
+
+    @Test
+    void a_free_order_gets_no_invoice() {
+        book(Kind.PAYMENT, ON, 0);
+
+        assertThat(issue(BISTRO, ON)).isEmpty();
+    }
+
+    @Test
+    void a_refund_that_came_back_is_charged_again_and_later_credits_name_the_main_invoice() {
+        book(Kind.PAYMENT, ON, 3);
+        book(Kind.REFUND, ON.plusSeconds(1), -1);
+        book(Kind.REFUND, ON.plusSeconds(2), 1);
+        book(Kind.REFUND_BY_STAFF, ON.plusSeconds(3), -1);
+
+        assertThat(issue()).endsWith("3 INVOICE 1200 Jane", "4 CREDIT_NOTE 1200 Jane for 1");
+    }
+
+    @Test
+    void a_new_billing_address_moves_what_is_still_charged_to_the_new_buyer() {
+        book(Kind.PAYMENT, ON, 3);
+        book(Kind.REFUND, ON.plusSeconds(1), -1);
+        issue();
+
+        assertThat(issue(BISTRO, ON.plusSeconds(2)))
+                .containsExactly("3 CREDIT_NOTE 2400 Jane for 1", "4 INVOICE 2400 Bistro for 1");
+        assertThat(issued.getLast().content().lines())
+                .containsExactly(Invoice.Line.wine("바롤로", 1, 2, 1_200, 2_400, 400));
+        assertThat(issue(BISTRO, ON.plusSeconds(2))).isEmpty();
+
+        book(Kind.REFUND, ON.plusSeconds(3), -2);
+        assertThat(issue(JANE, ON.plusSeconds(4)))
+                .containsExactly("5 CREDIT_NOTE 2400 Bistro for 4");
+        assertThat(issued.stream().mapToLong(IssuedDocument::signedTotal).sum()).isZero();
+    }
+
+    @Test
+    void a_new_destination_replaces_the_invoice_only_once_although_the_buyer_has_changed_too() {
+        book(Kind.PAYMENT, ON, 3);
+        issue();
+        book(Kind.REVERSAL, ON.plus(Duration.ofDays(2)), -3);
+        book(Kind.REBOOKING, ON.plus(Duration.ofDays(2)), 3);
+
+        assertThat(issue(BISTRO, ON))
+                .containsExactly("2 CREDIT_NOTE 3600 Jane for 1", "3 INVOICE 3600 Bistro for 1");
+        assertThat(issued.getLast().content().payment().date()).isEqualTo("2027-03-01");
+    }
+
+    @Test
+    void a_parcel_abroad_names_foreign_vat_only_if_its_zone_has_a_rate_of_its_own() {
+        var rate = new ZoneVat(ZoneVat.Kind.OWN_RATE, new BigDecimal(20));
+        var prices = shop.delivery().tariff().homeRate("KR").prices();
+        var zones =
+                List.of(
+                        new DeliveryZone("Austria", List.of("AT"), List.of(), prices, null, rate),
+                        new DeliveryZone("Germany", List.of("DE"), List.of(), prices, null));
+        shop = shop.with(SectionBuilder.from(shop.delivery()).set("zones", zones).build());
+        country = "DE";
+        book(Kind.PAYMENT, ON, 3);
+        book(Kind.REVERSAL, ON, -3);
+        country = "AT";
+        book(Kind.REBOOKING, ON, 3);
+
+        issue();
+
+        assertThat(issued).map(it -> it.content().tax().country()).containsExactly("KR", "KR", "AT");
+    }
+
+    private static Invoicing turned(Invoicing before, boolean on, Instant at) {
+        return SectionBuilder.from(before).set("enabled", on).build().savedAt(at);
+    }
+
+    private void book(Kind kind, Instant at, int units) {
+        bookings.add(
+                new Booking(
+                        at,
+                        kind,
+                        ORDER,
+                        new CustomerId(new UUID(2, 2)),
+                        null,
+                        null,
+                        PaymentMethod.PROVIDER,
+                        country,
+                        new BigDecimal(20),
+                        false,
+                        List.of(new Booking.Line(BAROLO, units, 1_200L * units, 200L * units))));
+    }
+
+    private List<String> issue() {
+        return issue(JANE, null);
+    }
+
+    private List<String> issue(Invoice.Buyer buyer, @Nullable Instant changedAt) {
+        var due =
+                new InvoicedOrder(
+                                InvoicedOrder.invoicedAmong(bookings, invoicing),
+                                buyer,
+                                changedAt,
+                                new Invoice.Delivery(true, null, null, null),
+                                Language.KOREAN,
+                                false)
+                        .documentsDue(
+                                issued,
+                                shop,
+                                LocalDate.of(2027, 4, 1),
+                                () -> String.valueOf(numbers.incrementAndGet()));
+        issued.addAll(due);
+        return due.stream().map(it -> inWords(it.content())).toList();
+    }
+
+    private static String inWords(Invoice it) {
+        return "%s %s %d %s%s"
+                .formatted(
+                        it.number(),
+                        it.kind(),
+                        it.total(),
+                        Objects.requireNonNullElse(it.buyer().company(), it.buyer().name()),
+                        it.corrects() == null ? "" : " for " + it.corrects().number());
+    }
+}
