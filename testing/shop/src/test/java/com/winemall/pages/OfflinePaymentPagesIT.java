@@ -114,13 +114,13 @@ class OfflinePaymentPagesIT extends ShoppingTest {
     void staff_find_an_order_by_the_reference_on_a_statement() {
         var order = unpaid("TRANSFER");
         var id = new OrderId(UUID.fromString(order.read().get("id").asString()));
-        openAs("CELLAR", "/console/transfers");
+        openAsAdministrator("/console/transfers");
 
-        var search = page.getByRole(AriaRole.SEARCHBOX).last();
+        var search = page.getByPlaceholder("Reference or email address");
         search.fill("M. Martin " + TransferReference.of(id).electronic());
         search.press("Enter");
 
-        page.waitForURL(Pattern.compile("q=M"));
+        page.waitForURL(Pattern.compile("transfers\\?q=M"));
         assertThat(row(numberOf(order))).isVisible();
     }
 
