@@ -136,6 +136,7 @@ class InvoiceHistoriesTest {
                         "winemall.merchant.email", "cellar@example.com",
                         "winemall.merchant.business-number", businessNumber));
         var vatNumber = country.equals("FR") ? "FR11" + businessNumber : businessNumber;
-        return shop.with(SectionBuilder.from(shop.invoices()).set("vatNumber", vatNumber).build());
+        return shop.with(SectionBuilder.from(shop.invoices()).set("vatNumber", vatNumber).build())
+                .with(SectionBuilder.from(shop.delivery()).set("zones", Place.ZONES).build());
     }
 }

@@ -30,26 +30,27 @@ enum Place {
 
     static final List<Place> ADDRESSES = List.of(SEOUL, JEJU, BERLIN, TOKYO);
 
-    static final Tariff TARIFF =
-            new Tariff(
-                    List.of(
-                            new DeliveryZone(
-                                    "Mainland",
-                                    List.of("KR"),
-                                    List.of(),
-                                    List.of(new DeliveryPrice(null, 3_000)),
-                                    150_000L),
-                            new DeliveryZone(
-                                    "Jeju",
-                                    List.of("KR"),
-                                    List.of("63"),
-                                    List.of(
-                                            new DeliveryPrice(2, 6_000),
-                                            new DeliveryPrice(6, 9_000),
-                                            new DeliveryPrice(null, Place.COST_MAX)),
-                                    600_000L),
-                            abroad("DE", new ZoneVat(Kind.OWN_RATE, BigDecimal.valueOf(19))),
-                            abroad("JP", new ZoneVat(Kind.EXPORT, null))));
+    static final List<DeliveryZone> ZONES =
+            List.of(
+                    new DeliveryZone(
+                            "Mainland",
+                            List.of("KR"),
+                            List.of(),
+                            List.of(new DeliveryPrice(null, 3_000)),
+                            150_000L),
+                    new DeliveryZone(
+                            "Jeju",
+                            List.of("KR"),
+                            List.of("63"),
+                            List.of(
+                                    new DeliveryPrice(2, 6_000),
+                                    new DeliveryPrice(6, 9_000),
+                                    new DeliveryPrice(null, Place.COST_MAX)),
+                            600_000L),
+                    abroad("DE", new ZoneVat(Kind.OWN_RATE, BigDecimal.valueOf(19))),
+                    abroad("JP", new ZoneVat(Kind.EXPORT, null)));
+
+    static final Tariff TARIFF = new Tariff(ZONES);
 
     static final long COST_MAX = 14_000;
 
