@@ -104,6 +104,7 @@
     <openapi-generator.version>7.27.0</openapi-generator.version>
     <poi.version>6.0.1</poi.version>
     <portone.version>0.24.0</portone.version>
+    <prowide.version>SRU2025-10.3.4</prowide.version>
     <opentelemetry-proto.version>1.10.0-alpha</opentelemetry-proto.version>
     <subethasmtp.version>7.2.0</subethasmtp.version>
 
@@ -464,6 +465,19 @@
         <groupId>org.mustangproject</groupId>
         <artifactId>validator</artifactId>
         <version>${mustang.version}</version>
+      </dependency>
+      <dependency>
+        <!-- Only for tests: it writes the bank statements that the shop has to read. -->
+        <groupId>com.prowidesoftware</groupId>
+        <artifactId>pw-iso20022</artifactId>
+        <version>${prowide.version}</version>
+        <exclusions>
+          <exclusion>
+            <!-- Hibernate brings the same classes, as org.glassfish.jaxb. -->
+            <groupId>com.sun.xml.bind</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <!-- In Kotlin, so only for tests: our requests and PortOne's answers are read by its types. -->

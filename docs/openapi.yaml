@@ -1305,6 +1305,307 @@ paths:
       x-problem-codes:
       - 401 BAD_CREDENTIALS
       - 401 REFRESH_REUSED
+  /api/bank-statements:
+    post:
+      description: |-
+        The body is a statement in camt.053, a ZIP archive of such statements, or a spreadsheet with the fields `date`, `amount` and `remittance`, and the optional `time`, `currency`, `payer`, `moreRemittance`, `type` and `account`. It may have 5,000 credits.
+
+        The call records no money. It stores the new credits and reversals, which `GET /api/bank-transfers` then lists, and answers with the numbers of the rows. A transfer that an earlier file had counts as `known`, even if that file had another format. Debits, pending credits and credits that are older than 90 days are not stored. Neither are the credits of another account that name no order.
+
+        **Roles:** `SUPPORT`, `ADMIN`.
+
+        **Problem codes:** 409 `NO_BANK_ACCOUNT`.
+      operationId: bankStatementUpload
+      parameters:
+      - description: "The row with the titles, from 1; 0 if the file has none"
+        in: query
+        name: titleRow
+        required: false
+        schema:
+          type:
+          - integer
+          - "null"
+          format: int32
+      - description: "Each field with the number of its column, from 1, as in `name:2,price:5`"
+        in: query
+        name: columns
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      requestBody:
+        content:
+          application/octet-stream:
+            schema:
+              type: string
+              format: binary
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/UploadedStatement"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: "Upload a bank statement, and match its credits to orders"
+      tags:
+      - BankStatement
+      x-problem-codes:
+      - 409 NO_BANK_ACCOUNT
+      x-roles:
+      - SUPPORT
+      - ADMIN
+  /api/bank-statements/columns:
+    post:
+      description: |-
+        The call changes nothing, and answers how the file would be read. A statement in camt.053 has no columns to choose.
+
+        **Roles:** `SUPPORT`, `ADMIN`.
+      operationId: bankStatementColumns
+      parameters:
+      - description: "The row with the titles, from 1; 0 if the file has none"
+        in: query
+        name: titleRow
+        required: false
+        schema:
+          type:
+          - integer
+          - "null"
+          format: int32
+      - description: "Each field with the number of its column, from 1, as in `name:2,price:5`"
+        in: query
+        name: columns
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+      requestBody:
+        content:
+          application/octet-stream:
+            schema:
+              type: string
+              format: binary
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/FilePreview"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Show the columns of a bank's spreadsheet
+      tags:
+      - BankStatement
+      x-roles:
+      - SUPPORT
+      - ADMIN
+  /api/bank-transfers:
+    get:
+      description: |-
+        `state` is `MATCHED`, `UNMATCHED` or `NOT_COUNTED`, `OPEN` for these three, or `DECIDED` for those that are `RECORDED` or `DISMISSED`. A transfer is kept for about three months.
+
+        A matched transfer has the `effect` that recording it would have after the earlier ones of its order. It is `sure` if it names its order and is exactly what that order lacks. A match by `NAME_AND_AMOUNT` is only a proposal. A transfer with an `obstacle` can only be dismissed.
+
+        **Roles:** `SUPPORT`, `ACCOUNTING`, `ADMIN`.
+      operationId: bankTransferList
+      parameters:
+      - in: query
+        name: state
+        required: true
+        schema:
+          type: string
+          enum:
+          - OPEN
+          - MATCHED
+          - UNMATCHED
+          - NOT_COUNTED
+          - DECIDED
+      - in: query
+        name: page
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100000
+          minimum: 0
+      - in: query
+        name: size
+        required: false
+        schema:
+          type: integer
+          format: int32
+          maximum: 100
+          minimum: 1
+      - in: query
+        name: after
+        required: false
+        schema:
+          type:
+          - string
+          - "null"
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PageOfBankTransferView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: List the transfers of the uploaded bank statements
+      tags:
+      - BankTransfer
+      x-roles:
+      - SUPPORT
+      - ACCOUNTING
+      - ADMIN
+  /api/bank-transfers/confirmations:
+    post:
+      description: |-
+        Each transfer becomes an entry of money of its order, as with `POST /api/orders/{id}/money-entries`. The answer does not wait until the orders are paid. An `effect` other than `PAYS` has to be repeated as `accept`.
+
+        `result` is `DONE`, `UNCHANGED` for a transfer that was recorded before, or the reason why it was left out. `CHANGED` means that it was dismissed, or is not matched to `orderId`. `OWN_UPLOAD` means that the order belongs to the only member of staff who has uploaded the transfer.
+
+        **Roles:** `SUPPORT`, `ADMIN`.
+      operationId: bankTransferConfirm
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/TransferConfirmations"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/TransferResults"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Record matched transfers as money
+      tags:
+      - BankTransfer
+      x-roles:
+      - SUPPORT
+      - ADMIN
+  /api/bank-transfers/dismissals:
+    post:
+      description: |-
+        A dismissed transfer stays known, so a later file does not bring it back. `result` is `DONE`, `UNCHANGED`, or `CHANGED` for a transfer that is recorded. It is `OWN_ORDER` or `CONFLICT_OF_INTEREST` if the transfer is matched to the caller's own order, or to one of a sale that the caller has entered.
+
+        **Roles:** `SUPPORT`, `ADMIN`.
+      operationId: bankTransferDismiss
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/TransferDismissals"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/TransferResults"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Dismiss transfers that are not to be recorded
+      tags:
+      - BankTransfer
+      x-roles:
+      - SUPPORT
+      - ADMIN
+  /api/bank-transfers/{id}/assignment:
+    post:
+      description: |-
+        The transfer may be unmatched, or matched to another order. If it does not simply pay the order, the answer is `EFFECT_NOT_ACCEPTED` with the `effect`, and the call has to be repeated with that effect as `accept`. The money for an order that was reinstated goes to the new one. To undo the call, withdraw the order's entry of money.
+
+        **Roles:** `SUPPORT`, `ADMIN`.
+
+        **Problem codes:** 403 `CONFLICT_OF_INTEREST`, `OWN_ORDER`, `OWN_UPLOAD`; 404 `ORDER_NOT_FOUND`, `TRANSFER_NOT_FOUND`; 409 `EFFECT_NOT_ACCEPTED`, `NO_DIRECT_PAYMENT`, `TOO_MANY_ENTRIES`, `TRANSFER_DECIDED`, `TRANSFER_NOT_COUNTED`.
+      operationId: bankTransferAssign
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/TransferAssignment"
+        required: true
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/BankTransferView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Record a transfer for an order that staff have chosen
+      tags:
+      - BankTransfer
+      x-problem-codes:
+      - 403 CONFLICT_OF_INTEREST
+      - 403 OWN_ORDER
+      - 403 OWN_UPLOAD
+      - 404 ORDER_NOT_FOUND
+      - 404 TRANSFER_NOT_FOUND
+      - 409 EFFECT_NOT_ACCEPTED
+      - 409 NO_DIRECT_PAYMENT
+      - 409 TOO_MANY_ENTRIES
+      - 409 TRANSFER_DECIDED
+      - 409 TRANSFER_NOT_COUNTED
+      x-roles:
+      - SUPPORT
+      - ADMIN
+  /api/bank-transfers/{id}/dismissal:
+    delete:
+      description: |-
+        The call has no effect on a transfer that is open.
+
+        **Roles:** `SUPPORT`, `ADMIN`.
+
+        **Problem codes:** 404 `TRANSFER_NOT_FOUND`; 409 `TRANSFER_DECIDED`.
+      operationId: bankTransferReopen
+      parameters:
+      - in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/BankTransferView"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Open a dismissed transfer again
+      tags:
+      - BankTransfer
+      x-problem-codes:
+      - 404 TRANSFER_NOT_FOUND
+      - 409 TRANSFER_DECIDED
+      x-roles:
+      - SUPPORT
+      - ADMIN
   /api/billing-addresses/latest:
     get:
       description: |-
@@ -15330,6 +15631,95 @@ components:
       - bank
       - holder
       - number
+    BankTransferView:
+      type: object
+      properties:
+        amount:
+          type: integer
+          format: int64
+        bookedOn:
+          type: string
+          format: date
+        currency:
+          type: string
+        customerId:
+          type: string
+          format: uuid
+        decidedAt:
+          type: string
+          format: date-time
+        decidedBy:
+          type: string
+        decimalAmount:
+          type: string
+        effect:
+          type: string
+          enum:
+          - PAYS
+          - TOO_LITTLE
+          - TOO_MUCH
+          - ALREADY_PAID
+          - TOO_LATE
+          - POSSIBLE_DUPLICATE
+          - REVERSED
+          - OWN_UPLOAD
+        id:
+          type: string
+          format: uuid
+        matchedBy:
+          type: string
+          enum:
+          - REFERENCE
+          - ORDER_NUMBER
+          - NAME_AND_AMOUNT
+          - STAFF
+        missing:
+          type: integer
+          format: int64
+        obstacle:
+          type: string
+          enum:
+          - OTHER_ACCOUNT
+          - REVERSAL
+          - OTHER_CURRENCY
+          - BATCH
+        orderId:
+          type: string
+          format: uuid
+        ownOrder:
+          type: boolean
+        payer:
+          type: string
+        remittance:
+          type: string
+        state:
+          type: string
+          enum:
+          - MATCHED
+          - UNMATCHED
+          - NOT_COUNTED
+          - RECORDED
+          - DISMISSED
+        sure:
+          type: boolean
+        uploadedAt:
+          type: string
+          format: date-time
+        uploadedBy:
+          type: string
+      required:
+      - amount
+      - bookedOn
+      - currency
+      - decimalAmount
+      - id
+      - ownOrder
+      - payer
+      - remittance
+      - state
+      - sure
+      - uploadedAt
+      - uploadedBy
     BillingAddress:
       type: object
       properties:
@@ -20958,6 +21348,18 @@ components:
       required:
       - content
       - page
+    PageOfBankTransferView:
+      type: object
+      properties:
+        content:
+          type: array
+          items:
+            $ref: "#/components/schemas/BankTransferView"
+        page:
+          $ref: "#/components/schemas/Page"
+      required:
+      - content
+      - page
     PageOfCampaign:
       type: object
       properties:
@@ -24854,6 +25256,113 @@ components:
       - expiresIn
       - refreshToken
       - tokenType
+    TransferAssignment:
+      type: object
+      properties:
+        accept:
+          type: string
+          enum:
+          - PAYS
+          - TOO_LITTLE
+          - TOO_MUCH
+          - ALREADY_PAID
+          - TOO_LATE
+          - POSSIBLE_DUPLICATE
+          - REVERSED
+          - OWN_UPLOAD
+        orderId:
+          type: string
+          format: uuid
+      required:
+      - orderId
+    TransferConfirmation:
+      type: object
+      properties:
+        accept:
+          type: string
+          enum:
+          - PAYS
+          - TOO_LITTLE
+          - TOO_MUCH
+          - ALREADY_PAID
+          - TOO_LATE
+          - POSSIBLE_DUPLICATE
+          - REVERSED
+          - OWN_UPLOAD
+        id:
+          type: string
+          format: uuid
+        orderId:
+          type: string
+          format: uuid
+      required:
+      - id
+      - orderId
+    TransferConfirmations:
+      type: object
+      properties:
+        transfers:
+          type: array
+          items:
+            $ref: "#/components/schemas/TransferConfirmation"
+          maxItems: 100
+          minItems: 1
+      required:
+      - transfers
+    TransferDismissals:
+      type: object
+      properties:
+        ids:
+          type: array
+          items:
+            type: string
+            format: uuid
+          maxItems: 100
+          minItems: 1
+      required:
+      - ids
+    TransferResult:
+      type: object
+      properties:
+        effect:
+          type: string
+          enum:
+          - PAYS
+          - TOO_LITTLE
+          - TOO_MUCH
+          - ALREADY_PAID
+          - TOO_LATE
+          - POSSIBLE_DUPLICATE
+          - REVERSED
+          - OWN_UPLOAD
+        id:
+          type: string
+          format: uuid
+        result:
+          type: string
+          enum:
+          - DONE
+          - UNCHANGED
+          - CHANGED
+          - NOT_ACCEPTED
+          - NOT_COUNTED
+          - NO_DIRECT_PAYMENT
+          - TOO_MANY_ENTRIES
+          - OWN_ORDER
+          - OWN_UPLOAD
+          - CONFLICT_OF_INTEREST
+      required:
+      - id
+      - result
+    TransferResults:
+      type: object
+      properties:
+        transfers:
+          type: array
+          items:
+            $ref: "#/components/schemas/TransferResult"
+      required:
+      - transfers
     Translations:
       type: object
       description: A text by language.
@@ -24969,6 +25478,47 @@ components:
           type: string
       required:
       - name
+    UploadedStatement:
+      type: object
+      properties:
+        debits:
+          type: integer
+          format: int32
+        known:
+          type: integer
+          format: int32
+        matched:
+          type: integer
+          format: int32
+        notCounted:
+          type: integer
+          format: int32
+        onOtherAccounts:
+          type: integer
+          format: int32
+        otherAccounts:
+          type: array
+          items:
+            type: string
+        pending:
+          type: integer
+          format: int32
+        tooOld:
+          type: integer
+          format: int32
+        unmatched:
+          type: integer
+          format: int32
+      required:
+      - debits
+      - known
+      - matched
+      - notCounted
+      - onOtherAccounts
+      - otherAccounts
+      - pending
+      - tooOld
+      - unmatched
     Vat:
       type: object
       properties:
@@ -26019,6 +26569,8 @@ x-tagGroups:
   - DirectPayment
   - PaymentExtension
   - MoneyEntry
+  - BankStatement
+  - BankTransfer
   - Reinstatement
   - PaymentNotification
 - name: "Pack, ship and hand over"

@@ -98,6 +98,11 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>com.prowidesoftware</groupId>
+      <artifactId>pw-iso20022</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>io.portone</groupId>
       <artifactId>server-sdk</artifactId>
       <scope>test</scope>

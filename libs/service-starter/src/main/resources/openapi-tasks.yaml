@@ -6,7 +6,7 @@
 - name: Place and follow an order
   tags: [Order, Timeline, Address, ChangedOrder, StaffAction]
 - name: Pay an order
-  tags: [Payment, OrderWays, DirectPayment, PaymentExtension, MoneyEntry, Reinstatement, PaymentNotification]
+  tags: [Payment, OrderWays, DirectPayment, PaymentExtension, MoneyEntry, BankStatement, BankTransfer, Reinstatement, PaymentNotification]
 - name: Pack, ship and hand over
   tags: [Fulfilment, ShipmentImport]
 - name: Cancel, return and refund

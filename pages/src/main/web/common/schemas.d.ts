@@ -101,6 +101,27 @@ export interface paths {
     "/api/auth/refresh": {
         post: operations["authRefresh"];
     };
+    "/api/bank-statements": {
+        post: operations["bankStatementUpload"];
+    };
+    "/api/bank-statements/columns": {
+        post: operations["bankStatementColumns"];
+    };
+    "/api/bank-transfers": {
+        get: operations["bankTransferList"];
+    };
+    "/api/bank-transfers/confirmations": {
+        post: operations["bankTransferConfirm"];
+    };
+    "/api/bank-transfers/dismissals": {
+        post: operations["bankTransferDismiss"];
+    };
+    "/api/bank-transfers/{id}/assignment": {
+        post: operations["bankTransferAssign"];
+    };
+    "/api/bank-transfers/{id}/dismissal": {
+        delete: operations["bankTransferReopen"];
+    };
     "/api/billing-addresses/latest": {
         get: operations["orderInvoiceLatestBillingAddress"];
     };
@@ -1234,6 +1255,28 @@ export interface components {
             bank: string;
             holder: string;
             number: string;
+        };
+        BankTransferView: {
+            amount: number;
+            bookedOn: string;
+            currency: string;
+            customerId?: string;
+            decidedAt?: string;
+            decidedBy?: string;
+            decimalAmount: string;
+            effect?: "PAYS" | "TOO_LITTLE" | "TOO_MUCH" | "ALREADY_PAID" | "TOO_LATE" | "POSSIBLE_DUPLICATE" | "REVERSED" | "OWN_UPLOAD";
+            id: string;
+            matchedBy?: "REFERENCE" | "ORDER_NUMBER" | "NAME_AND_AMOUNT" | "STAFF";
+            missing?: number;
+            obstacle?: "OTHER_ACCOUNT" | "REVERSAL" | "OTHER_CURRENCY" | "BATCH";
+            orderId?: string;
+            ownOrder: boolean;
+            payer: string;
+            remittance: string;
+            state: "MATCHED" | "UNMATCHED" | "NOT_COUNTED" | "RECORDED" | "DISMISSED";
+            sure: boolean;
+            uploadedAt: string;
+            uploadedBy: string;
         };
         BillingAddress: {
             businessNumber?: string;
@@ -2832,6 +2875,10 @@ export interface components {
             content: components["schemas"]["ApiKey"][];
             page: components["schemas"]["Page"];
         };
+        PageOfBankTransferView: {
+            content: components["schemas"]["BankTransferView"][];
+            page: components["schemas"]["Page"];
+        };
         PageOfCampaign: {
             content: components["schemas"]["Campaign"][];
             page: components["schemas"]["Page"];
@@ -3952,6 +3999,29 @@ export interface components {
             refreshToken: string;
             tokenType: string;
         };
+        TransferAssignment: {
+            accept?: "PAYS" | "TOO_LITTLE" | "TOO_MUCH" | "ALREADY_PAID" | "TOO_LATE" | "POSSIBLE_DUPLICATE" | "REVERSED" | "OWN_UPLOAD";
+            orderId: string;
+        };
+        TransferConfirmation: {
+            accept?: "PAYS" | "TOO_LITTLE" | "TOO_MUCH" | "ALREADY_PAID" | "TOO_LATE" | "POSSIBLE_DUPLICATE" | "REVERSED" | "OWN_UPLOAD";
+            id: string;
+            orderId: string;
+        };
+        TransferConfirmations: {
+            transfers: components["schemas"]["TransferConfirmation"][];
+        };
+        TransferDismissals: {
+            ids: string[];
+        };
+        TransferResult: {
+            effect?: "PAYS" | "TOO_LITTLE" | "TOO_MUCH" | "ALREADY_PAID" | "TOO_LATE" | "POSSIBLE_DUPLICATE" | "REVERSED" | "OWN_UPLOAD";
+            id: string;
+            result: "DONE" | "UNCHANGED" | "CHANGED" | "NOT_ACCEPTED" | "NOT_COUNTED" | "NO_DIRECT_PAYMENT" | "TOO_MANY_ENTRIES" | "OWN_ORDER" | "OWN_UPLOAD" | "CONFLICT_OF_INTEREST";
+        };
+        TransferResults: {
+            transfers: components["schemas"]["TransferResult"][];
+        };
         Translations: {
             en: string;
             fr?: string;
@@ -3985,6 +4055,17 @@ export interface components {
         };
         UploadedPicture: {
             name: string;
+        };
+        UploadedStatement: {
+            debits: number;
+            known: number;
+            matched: number;
+            notCounted: number;
+            onOtherAccounts: number;
+            otherAccounts: string[];
+            pending: number;
+            tooOld: number;
+            unmatched: number;
         };
         Vat: {
             percent?: number;
@@ -4783,6 +4864,131 @@ export interface operations {
             200: {
                 content: {
                     "application/json": components["schemas"]["TokenPair"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    bankStatementUpload: {
+        parameters: {
+            query?: {
+                titleRow?: number | null;
+                columns?: string | null;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/octet-stream": string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["UploadedStatement"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    bankStatementColumns: {
+        parameters: {
+            query?: {
+                titleRow?: number | null;
+                columns?: string | null;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/octet-stream": string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["FilePreview"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    bankTransferList: {
+        parameters: {
+            query: {
+                state: "OPEN" | "MATCHED" | "UNMATCHED" | "NOT_COUNTED" | "DECIDED";
+                page?: number;
+                size?: number;
+                after?: string | null;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["PageOfBankTransferView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    bankTransferConfirm: {
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["TransferConfirmations"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["TransferResults"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    bankTransferDismiss: {
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["TransferDismissals"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["TransferResults"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    bankTransferAssign: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["TransferAssignment"];
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["BankTransferView"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    bankTransferReopen: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["BankTransferView"];
                 };
             };
             default: components["responses"]["Problem"];

@@ -12,6 +12,8 @@ export type Problem = Omit<Api["Problem"], "errors"> & {
   fileFault?: string;
   fileRow?: number;
   orderId?: string;
+  /** What recording a bank transfer would do, which staff have to accept first. */
+  effect?: Api["BankTransferView"]["effect"];
   /** True only if the payment provider has confirmed that nothing was charged. */
   noMoneyMoved?: boolean;
   /** The shop is up, but has to complete other payments before this one. */

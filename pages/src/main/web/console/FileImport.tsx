@@ -37,6 +37,13 @@ type Props = {
    * request, the form shows the reason.
    */
   action: (file: ChosenFile, inputs: Record<string, string>) => Promise<unknown>;
+  /** For an import that also takes a format without columns, which is sent as soon as it is chosen. */
+  withoutColumns?: {
+    /** The further endings of names that can be chosen. */
+    accept: string;
+    applies: (file: File) => Promise<boolean>;
+    action: (file: Omit<ChosenFile, "query">) => Promise<unknown>;
+  };
   /** Is called when the file or a column changes, so that an earlier result can be removed. */
   onChange?: () => void;
   /** Whether the choice stays on the page after the action, as it should after a dry run. */
@@ -48,11 +55,13 @@ type Props = {
 };
 
 const HEADERS = { "Content-Type": "application/octet-stream" };
+const SPREADSHEETS = ".xlsx,.xls,.csv,.tsv,.txt";
 const COMPRESSED_FROM_BYTES = 256 * 1024;
 
 /** Lets the merchant choose a file, see how it is read, and choose the column of each field. */
 export function FileImport(props: Props) {
   const { columnsPath, label, hint, fields, button, action, onChange, staysOpen, children } = props;
+  const { withoutColumns } = props;
   const [chosen, setChosen] = useState<{ name: string; body: Blob; preview: Preview }>();
   const { isBusy, problem, run } = useAction();
   const words = text.files;
@@ -65,11 +74,16 @@ export function FileImport(props: Props) {
     run(async () => {
       setChosen(undefined);
       onChange?.();
-      await show(file.name, await contentOf(file));
+      const content = await contentOf(file);
+      if (await withoutColumns?.applies(file)) {
+        await withoutColumns!.action({ name: file.name, body: content, headers: HEADERS });
+      } else {
+        await show(file.name, content);
+      }
     });
   const fileField = (
     <FileField
-      accept=".xlsx,.xls,.csv,.tsv,.txt"
+      accept={withoutColumns ? `${SPREADSHEETS},${withoutColumns.accept}` : SPREADSHEETS}
       label={label}
       hint={hint}
       onChoose={(file) => void open(file)}

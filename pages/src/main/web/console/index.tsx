@@ -62,6 +62,7 @@ import { WinePage } from "./stock/WinePage";
 import { SystemPage } from "./SystemPage";
 import { text } from "./text";
 import { TodayPage } from "./TodayPage";
+import { BankStatementsPage } from "./bank/BankStatementsPage";
 import { Board } from "./Board";
 
 /**
@@ -83,6 +84,7 @@ const pages: Record<keyof typeof paths, [partOf: Area, Page: ComponentType<any>]
   returns: ["returns", ReturnsPage],
   payments: ["payments", PaymentsPage],
   transfers: ["transfers", TransfersPage],
+  bankStatements: ["bankStatements", BankStatementsPage],
   invoices: ["invoices", InvoicesPage],
   orders: ["orders", OrdersPage],
   order: ["orders", OrderPage],

@@ -47,6 +47,7 @@ const MENU = {
     vat: ["GET /api/reports/vat"],
     payments: ["GET /api/payments/statement"],
     transfers: ["POST /api/orders/{id}/money-entries", "GET /api/payments/statement"],
+    bankStatements: ["GET /api/bank-transfers"],
     invoices: ["GET /api/invoices"],
   },
   settings: {

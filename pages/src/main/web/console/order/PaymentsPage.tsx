@@ -123,11 +123,13 @@ export function useMoneyTasks(): [href: string, label: string][] {
   const transfers = useCount(
     apiPath("/api/direct-payments", { state: "AWAITED", way: "TRANSFER", size: 1 }),
   );
+  const uploaded = useCount(apiPath("/api/bank-transfers", { state: "OPEN", size: 1 }));
   return [
     { count: refunds, href: paths.payments, label: words.refunds },
     { count: surplus, href: paths.payments, label: words.surplus },
     { count: missing, href: paths.payments, label: words.missing },
     { count: transfers, href: paths.transfers, label: words.transfers },
+    { count: uploaded, href: paths.bankStatements, label: words.uploaded },
   ]
     .filter(({ count }) => count > 0)
     .map(({ count, href, label }) => [href, label({ count })]);

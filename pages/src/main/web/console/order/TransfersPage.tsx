@@ -1,6 +1,7 @@
 import { apiPath } from "../../common/apiPath";
 import { SearchForm } from "../../common/SearchForm";
 import { Board } from "../Board";
+import paths from "../paths.json";
 import { Rows } from "../Rows";
 import { text } from "../text";
 import { column } from "./moneyColumns";
@@ -28,7 +29,9 @@ export function TransfersPage() {
   };
   return (
     <Board title={text.areas.transfers}>
-      <p class="soft">{words.transfersDetail}</p>
+      <p class="soft">
+        {words.transfersDetail} <a href={paths.bankStatements}>{words.uploadInstead}</a>
+      </p>
       <SearchForm label={text.find} hint={words.findTransfer} />
       {q ? (
         <Rows

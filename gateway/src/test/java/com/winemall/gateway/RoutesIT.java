@@ -59,6 +59,8 @@ class RoutesIT {
         "GET,    /api/payments/differences,               order-service",
         "POST,   /api/orders/1/shipment,                  order-service",
         "POST,   /api/shipments/imports,                  order-service",
+        "POST,   /api/bank-statements,                    order-service",
+        "GET,    /api/bank-transfers,                     order-service",
         "GET,    /api/reports/sales,                      order-service",
         "PUT,    /api/closure,                            order-service",
         "GET,    /api/opening,                            order-service",

@@ -82,6 +82,8 @@ class TableOwnersTest {
                             "invoice_cursor",
                             "invoice_task",
                             "billing_address"),
+                    "banktransfers",
+                    List.of("bank_transfer"),
                     "settings",
                     List.of("settings_change", "shop_picture"),
                     "shop",

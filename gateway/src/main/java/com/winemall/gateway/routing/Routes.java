@@ -79,6 +79,8 @@ class Routes {
         add(ORDER_SERVICE, ORDINARY, "/api/addresses/**", "/api/carriers", "/api/closure");
         add(ORDER_SERVICE, ORDINARY, "/api/settings/**");
         add(ORDER_SERVICE, OPERATIONS, "/api/shipments/imports/**");
+        add(ORDER_SERVICE, EXPORT, "/api/bank-statements/**");
+        add(ORDER_SERVICE, OPERATIONS, "/api/bank-transfers/**");
         add(ORDER_SERVICE, OPERATIONS, EVENT + "/open", EVENT + "/close");
         add(ORDER_SERVICE, OPERATIONS, EVENT + "/pause", EVENT + "/resume");
         add(ORDER_SERVICE, OPERATIONS, EVENT + "/allocations/**", EVENT + "/related-entries");

@@ -31,7 +31,7 @@ public final class SpreadsheetReader {
     /// @throws ProblemException `INVALID_REQUEST` with a [FileFault] if the file cannot be read
     public static List<Row> read(byte[] file) {
         try {
-            var content = isCompressed(file) ? decompressed(file) : file;
+            var content = unpacked(file);
             var magic = content.length == 0 ? FileMagic.UNKNOWN : FileMagic.valueOf(content);
             if (magic == FileMagic.OOXML) {
                 return XlsxFile.read(content);
@@ -47,17 +47,27 @@ public final class SpreadsheetReader {
         }
     }
 
+    /// Returns the content of a file that the console has compressed, and any other file as it is.
+    /// This is for an import that also takes a format which is no spreadsheet.
+    ///
+    /// @throws ProblemException `INVALID_REQUEST` with a [FileFault] if it cannot be unpacked
+    public static byte[] unpacked(byte[] file) {
+        return isCompressed(file) ? decompressed(file) : file;
+    }
+
     private static boolean isCompressed(byte[] file) {
         return file.length > 1 && file[0] == (byte) 0x1f && file[1] == (byte) 0x8b;
     }
 
-    private static byte[] decompressed(byte[] file) throws IOException {
+    private static byte[] decompressed(byte[] file) {
         try (var in = new GZIPInputStream(new ByteArrayInputStream(file))) {
             var content = in.readNBytes(BodyLimit.FILE_BYTES_MAX);
             if (in.read() >= 0) {
                 throw FileFault.TOO_LARGE.problem();
             }
             return content;
+        } catch (IOException _) {
+            throw FileFault.UNREADABLE.problem();
         }
     }
 

@@ -27,6 +27,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
@@ -143,6 +144,37 @@ class StaffInSalesIT {
         support.delete(path(ballot) + "/entries/me").expect(204);
         support.put(rival, REASON).expect(204);
         enter(ballot, support).assertProblem(403, CONFLICT);
+    }
+
+    @Test
+    void an_entrant_cannot_keep_a_bank_transfer_from_the_order_of_a_rival(
+            @Autowired JdbcClient jdbc) {
+        var ballot = merchant.opened(plan().ballot(false).quantity(2));
+        var entrant = shop.newStaff("SUPPORT");
+        enter(ballot, entrant).expect(202);
+        enter(ballot, shop.customer).expect(202);
+        drawn(ballot, 2);
+        var transfer = UUID.randomUUID();
+        jdbc.sql(
+                        """
+                        insert into bank_transfer (id, booked_on, amount, currency, payer, remittance, text_hash, order_numbers,
+                                                   state, order_id, matched_by, customer_id, uploaded_by, uploaded_at)
+                        values (?, current_date, 9000, 'KRW', '', '', '', '', 'MATCHED', ?, 'REFERENCE', ?, 'Staff', now())
+                        """)
+                .params(transfer, orderOf(ballot, shop.customer).value(), shop.customer.id().value())
+                .update();
+        var dismissal = "{\"ids\":[\"%s\"]}".formatted(transfer);
+
+        var assigned =
+                entrant.post(
+                        "/api/bank-transfers/" + transfer + "/assignment",
+                        "{\"orderId\":\"%s\"}".formatted(shop.accepted()));
+        var dismissed = entrant.post("/api/bank-transfers/dismissals", dismissal);
+        var byColleague = shop.admin.post("/api/bank-transfers/dismissals", dismissal);
+
+        assigned.assertProblem(403, CONFLICT);
+        assertThat(dismissed.values("result")).containsExactly(CONFLICT);
+        assertThat(byColleague.values("result")).containsExactly("DONE");
     }
 
     @Test

@@ -56,6 +56,7 @@ class ConsoleIT extends ConsoleTest {
                     "/console/returns",
                     "/console/payments",
                     "/console/transfers",
+                    "/console/bank-statements",
                     "/console/invoices",
                     "/console/orders",
                     "/console/sagas",
@@ -519,7 +520,7 @@ class ConsoleIT extends ConsoleTest {
     @ParameterizedTest
     @CsvSource({
         "CELLAR, Today; Orders: Orders Packing Deliveries Pick-up Returns Counter; Wines: Stock Till_file",
-        "SUPPORT, Today; Orders: Orders Packing Returns Counter; Customers: Customers Emails; Finances: Sales VAT Payments Transfers"
+        "SUPPORT, Today; Orders: Orders Packing Returns Counter; Customers: Customers Emails; Finances: Sales VAT Payments Transfers Bank_statements"
     })
     void staff_see_the_pages_of_their_role(String role, String menu) {
         openAs(role, "/console/staff");

@@ -2,14 +2,17 @@ package com.winemall.pages;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static com.winemall.shop.Shop.eventually;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
+import com.microsoft.playwright.options.FilePayload;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.TransferReference;
+import com.winemall.shop.BankStatement;
 import com.winemall.shop.Order;
 import com.winemall.starter.web.pictures.QrCode;
 import java.time.ZoneId;
@@ -285,6 +288,62 @@ class OfflinePaymentPagesIT extends ShoppingTest {
     }
 
     @Test
+    void staff_upload_a_statement_and_record_its_transfers_together() {
+        var exact = unpaid("TRANSFER");
+        var tooLittle = unpaid("TRANSFER");
+        var unnamed = unpaid("TRANSFER");
+        var statement =
+                BankStatement.of(shop)
+                        .credit("Kim Seoyeon", 450_000, exact)
+                        .credit("Lee Doyun", 400_000, tooLittle)
+                        .credit("Aunt Park", 449_000, "wine")
+                        .credit("Card settlement", 7_000, "batch 17")
+                        .reversal("Choi Minjun", 3_000);
+        openAs("SUPPORT", "/console/bank-statements");
+
+        choose("statement.xml", statement.camt());
+        assertThat(page.getByText("The file has 5 new transfers.")).isVisible();
+        assertThat(row("Choi Minjun")).containsText("The bank has taken a transfer back.");
+        assertThat(row("Lee Doyun")).containsText("50,000 won too little");
+        assertThat(button("Record 1 transfer (450,000 won)")).isVisible();
+        var paths = List.of("/console/bank-statements");
+        assertThat(Accessibility.faults(page, address, paths, "en", ColorScheme.LIGHT)).isEmpty();
+
+        page.setViewportSize(1280, 800);
+        open("/console");
+        followTask("from a bank statement");
+        page.getByLabel("Lee Doyun").check();
+        button("Record 2 transfers (850,000 won)").click();
+        assertThat(page.getByText("2 transfers are recorded.")).isVisible();
+        exact.awaitStatus("PREPARING");
+
+        row("Aunt Park").locator(".action > button").click();
+        var form = page.locator("dialog[open] form");
+        form.getByLabel("Reference or email address").fill(numberOf(unnamed));
+        form.getByLabel(numberOf(unnamed)).check();
+        form.locator("button").click();
+        assertThat(form).containsText("1,000 won too little");
+        form.getByLabel("Record it all the same").check();
+        form.locator("button").click();
+        assertThat(row("Aunt Park")).containsText("chosen by staff");
+        for (var payer : List.of("Card settlement", "Choi Minjun")) {
+            row(payer).getByText("Dismiss", new Locator.GetByTextOptions().setExact(true)).click();
+            assertThat(page.getByLabel("Recorded or dismissed").first()).containsText(payer);
+        }
+
+        choose("statement.csv", statement.spreadsheet());
+        button("Find the orders").click();
+        assertThat(page.getByText("no new transfers. 5 transfers were uploaded before")).isVisible();
+        choose("cut.xml", statement.camt().substring(0, 400));
+        assertThat(page.getByText("This statement is incomplete or damaged.")).isVisible();
+        assertThat(Stream.of(tooLittle, unnamed))
+                .extracting(it -> it.read().at("/directPayment/missing").asLong())
+                .containsExactly(50_000L, 1_000L);
+        record(tooLittle, "RECEIVED", 50_000);
+        record(unnamed, "RECEIVED", 1_000);
+    }
+
+    @Test
     void the_instructions_and_the_forms_are_accessible() {
         var order = unpaid("TRANSFER");
         record(order, "RECEIVED", 1_000);
@@ -337,6 +396,11 @@ class OfflinePaymentPagesIT extends ShoppingTest {
                         amount,
                         "acceptDifference",
                         true));
+    }
+
+    private void choose(String name, String statement) {
+        page.locator("input[type=file]")
+                .setInputFiles(new FilePayload(name, "text/plain", statement.getBytes(UTF_8)));
     }
 
     /// Follows a task of the console's first page, which also counts the orders of other tests.

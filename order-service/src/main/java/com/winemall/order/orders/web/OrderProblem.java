@@ -20,6 +20,11 @@ public interface OrderProblem {
                     "The customer's e-mail address is not confirmed");
     Problem OWN_ORDER =
             new Problem("OWN_ORDER", 403, "Only administrators may handle their own orders");
+    Problem CONFLICT_OF_INTEREST =
+            new Problem(
+                    "CONFLICT_OF_INTEREST",
+                    403,
+                    "Staff cannot both enter an event and decide about it");
     Problem NOT_CANCELLABLE = new Problem("NOT_CANCELLABLE", 409, "The order cannot be cancelled");
     Problem PAYMENT_DECLINED = new Problem("PAYMENT_DECLINED", 402, "The payment was declined");
     Problem PAYMENT_ACTION_REQUIRED =

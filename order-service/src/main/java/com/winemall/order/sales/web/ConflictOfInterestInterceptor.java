@@ -4,6 +4,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.SaleId;
 import com.winemall.order.orders.web.CustomerAction;
 import com.winemall.order.orders.web.NoStaffDecision;
+import com.winemall.order.orders.web.OrderProblem;
 import com.winemall.order.sales.StaffDecisions;
 import com.winemall.starter.IdGenerator;
 import com.winemall.starter.web.Caller;
@@ -122,7 +123,7 @@ class ConflictOfInterestInterceptor implements HandlerInterceptor, WebMvcConfigu
 
     private static ProblemException conflict() {
         return new ProblemException(
-                SaleProblem.CONFLICT_OF_INTEREST,
+                OrderProblem.CONFLICT_OF_INTEREST,
                 "You have entered this event; ask another member of staff to decide");
     }
 }

@@ -1,5 +1,6 @@
 package com.winemall.order.sales.web;
 
+import com.winemall.order.orders.web.OrderProblem;
 import com.winemall.starter.web.Problem;
 import com.winemall.starter.web.ProblemException;
 import java.util.Map;
@@ -14,11 +15,6 @@ public interface SaleProblem {
             new Problem("UNITS_PROMISED", 409, "Customers have these units, or were offered them");
     Problem TERMS_PROMISED =
             new Problem("TERMS_PROMISED", 409, "The terms can change only in the entrants' favour");
-    Problem CONFLICT_OF_INTEREST =
-            new Problem(
-                    "CONFLICT_OF_INTEREST",
-                    403,
-                    "Staff cannot both enter an event and decide about it");
     Problem WRONG_STATUS =
             new Problem("WRONG_STATUS", 409, "The event's status does not allow this");
     Problem EVENT_NOT_OPEN = new Problem("EVENT_NOT_OPEN", 409, "The event is not open");
@@ -57,7 +53,7 @@ public interface SaleProblem {
 
     static ProblemException hasDecided() {
         return new ProblemException(
-                CONFLICT_OF_INTEREST,
+                OrderProblem.CONFLICT_OF_INTEREST,
                 "You have decided about this event as a member of staff, so you cannot enter it");
     }
 

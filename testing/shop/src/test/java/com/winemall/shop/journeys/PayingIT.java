@@ -5,6 +5,7 @@ import static com.winemall.shop.Stock.available;
 import static com.winemall.shop.Wine.PRICE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.winemall.shop.BankStatement;
 import com.winemall.shop.Order;
 import com.winemall.shop.Wine;
 import java.time.Duration;
@@ -76,6 +77,36 @@ class PayingIT extends Journey {
         order.awaitStatus("PREPARING").customer().awaitMails("ORDER_PAID");
         assertThat(merchant.stockOf(wine)).isEqualTo(available(0));
         assertThat(charged()).isZero();
+    }
+
+    @Test
+    void a_bank_statement_pays_an_order_and_its_late_transfer_fills_the_one_that_has_lapsed() {
+        var wine = merchant.addWine(2);
+        var late = orderToPayByTransfer(wine);
+        shop.advanceClockTo(late.paymentDueAt());
+        late.awaitStatus("TIMEOUT");
+        merchant.awaitStock(wine, available(2));
+        var inTime = orderToPayByTransfer(wine);
+        var statement = BankStatement.of(shop).credit("Kim", PRICE, inTime).credit("Lee", PRICE, late);
+
+        assertThat(statement.upload().get("matched").asInt()).isEqualTo(2);
+        var shown =
+                merchant.read("/api/bank-transfers?state=MATCHED&size=100")
+                        .get("content")
+                        .valueStream()
+                        .filter(it -> List.of(inTime.id(), late.id()).contains(it.get("orderId").asString()))
+                        .map(it ->
+                                Map.of("id", it.get("id"), "orderId", it.get("orderId"), "accept", it.get("effect")))
+                        .toList();
+        merchant.post("/api/bank-transfers/confirmations", Map.of("transfers", shown));
+
+        inTime.awaitStatus("PREPARING").customer().awaitMails("ORDER_PAID");
+        eventually()
+                .untilAsserted(() ->
+                        assertThat(merchant.login().post(late.path() + "/reinstatement", Map.of()).status())
+                                .isEqualTo(200));
+        merchant.awaitStock(wine, available(0));
+        assertThat(statement.upload().get("known").asInt()).isEqualTo(2);
     }
 
     @Test

@@ -12,6 +12,7 @@ import com.winemall.local.demo.BallotDemo;
 import com.winemall.local.demo.BotsDemo;
 import com.winemall.local.demo.CounterDemo;
 import com.winemall.local.demo.CouponDemo;
+import com.winemall.local.demo.InvoicesDemo;
 import com.winemall.local.demo.OrderDemo;
 import com.winemall.local.demo.PickupDemo;
 import com.winemall.local.demo.ReplenishmentDemo;
@@ -222,6 +223,17 @@ public final class DemoCommand implements Callable<Integer> {
         var context = Context.current();
         Runnable crash = () -> crash(context, "product-service");
         return verdict(new CounterDemo(context.mall(), context.adminToken(), crash, out()).run());
+    }
+
+    @Command(
+            description =
+                    "200 customers pay by transfer, the bank statement is uploaded twice, some are"
+                            + " refunded, and order-service is killed while it issues the invoices."
+                            + " Their numbers have no gap.")
+    int invoices() throws InterruptedException {
+        var context = Context.current();
+        Runnable crash = () -> crash(context, "order-service");
+        return verdict(new InvoicesDemo(context.mall(), context.adminToken(), crash, out()).run());
     }
 
     @Command(

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -66,13 +65,13 @@ public final class CounterDemo extends Demo {
         tillKey = key.get("key").asString();
         var usualMethods = get("/api/settings").at("/settings/waysToPay");
         try {
-            savePaymentMethods(withPickup(usualMethods));
+            saveSettings("ways-to-pay", withPickup(usualMethods));
             theRush();
             theTillSellsWhatOrdersHold();
             customersCollect();
             countEverything();
         } finally {
-            savePaymentMethods(usualMethods);
+            saveSettings("ways-to-pay", usualMethods);
             mall.delete("/api/keys/" + key.get("id").asString(), admin).expect(204);
         }
         return finish();
@@ -85,12 +84,6 @@ public final class CounterDemo extends Demo {
             offered.addObject().put("way", way).putArray("groupIds");
         }
         return changed;
-    }
-
-    private void savePaymentMethods(JsonNode ways) {
-        long version = get("/api/settings").at("/settings/version").asLong();
-        mall.put("/api/settings/ways-to-pay", admin, Map.of("basedOn", version, "value", ways))
-                .expect(200);
     }
 
     private void theRush() throws InterruptedException {
@@ -295,13 +288,5 @@ public final class CounterDemo extends Demo {
     private JsonNode orderOf(Customer customer) {
         var path = Objects.requireNonNull(orderPaths.get(customer));
         return persist(() -> mall.get(path, customer.accessToken())).expect(200).body();
-    }
-
-    /// Starts each task in a thread of its own. The result fails if any of them does.
-    private static CompletableFuture<Void> start(List<Runnable> tasks) {
-        return CompletableFuture.allOf(
-                tasks.stream()
-                        .map(it -> CompletableFuture.runAsync(it, Thread::startVirtualThread))
-                        .toArray(CompletableFuture<?>[]::new));
     }
 }

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -204,6 +205,24 @@ abstract class Demo {
                 answer ->
                         answer.status() == 200
                                 && !Set.of("PENDING", "PAYING").contains(statusOf(answer)));
+    }
+
+    /// Saves a whole section of the merchant's settings.
+    void saveSettings(String section, JsonNode value) {
+        persist(() -> {
+                    var version = mall.get("/api/settings", admin).body().at("/settings/version");
+                    var edit = Map.of("basedOn", version.asLong(0), "value", value);
+                    return mall.put("/api/settings/" + section, admin, edit);
+                })
+                .expect(200);
+    }
+
+    /// Starts each task in a thread of its own. The result fails if any of them does.
+    static CompletableFuture<Void> start(List<Runnable> tasks) {
+        return CompletableFuture.allOf(
+                tasks.stream()
+                        .map(it -> CompletableFuture.runAsync(it, Thread::startVirtualThread))
+                        .toArray(CompletableFuture<?>[]::new));
     }
 
     /// Deletes all keys.

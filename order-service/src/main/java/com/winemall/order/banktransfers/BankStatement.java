@@ -1,0 +1,87 @@
+package com.winemall.order.banktransfers;
+
+import com.winemall.order.orders.core.offlinepayments.MoneyEntry;
+import com.winemall.spreadsheets.FileFault;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Currency;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/// Collects what a reader finds in one file. Only credits and reversals are kept, and the other
+/// rows are merely counted.
+final class BankStatement {
+
+    static final int ITEMS_MAX = 5_000;
+
+    private final List<Item> items = new ArrayList<>();
+    private int debits;
+    private int pending;
+
+    void add(Item item) {
+        if (items.size() == ITEMS_MAX) {
+            throw FileFault.TOO_MANY_TRANSFERS.problem();
+        }
+        items.add(item);
+    }
+
+    void skipDebit() {
+        debits++;
+    }
+
+    /// A pending credit may still be refused. It comes again once the bank has booked it.
+    void skipPending() {
+        pending++;
+    }
+
+    void addAll(BankStatement other) {
+        other.items.forEach(this::add);
+        debits += other.debits;
+        pending += other.pending;
+    }
+
+    List<Item> items() {
+        return items;
+    }
+
+    int debits() {
+        return debits;
+    }
+
+    int pending() {
+        return pending;
+    }
+
+    /// Returns empty unless the code is that of a currency in ISO 4217.
+    static Optional<Currency> currency(String code) {
+        try {
+            return Optional.of(Currency.getInstance(code.toUpperCase(Locale.ROOT)))
+                    .filter(it -> it.getDefaultFractionDigits() >= 0);
+        } catch (IllegalArgumentException _) {
+            return Optional.empty();
+        }
+    }
+
+    /// Returns empty for an amount with a fraction of a minor unit, or one that is too large.
+    static OptionalLong minorUnits(BigDecimal amount, Currency currency) {
+        var units = amount.movePointRight(currency.getDefaultFractionDigits()).stripTrailingZeros();
+        return units.scale() > 0
+                        || units.abs().compareTo(BigDecimal.valueOf(MoneyEntry.AMOUNT_MAX)) > 0
+                ? OptionalLong.empty()
+                : OptionalLong.of(units.longValueExact());
+    }
+
+    /// @param account the merchant's account that the money went to; empty if the file does not
+    ///   tell
+    record Item(StatementLine line, Kind kind, String account) {}
+
+    enum Kind {
+        CREDIT,
+        /// The bank has taken a credit back, or a payment of the merchant has come back.
+        REVERSAL,
+        /// Several transfers whose single amounts are missing, or do not add up to their entry.
+        BATCH
+    }
+}

@@ -1,0 +1,98 @@
+package com.winemall.order.banktransfers;
+
+import com.winemall.settings.CurrentSettings;
+import com.winemall.spreadsheets.ColumnChoice;
+import com.winemall.spreadsheets.ColumnChoices;
+import com.winemall.spreadsheets.FilePreview;
+import com.winemall.spreadsheets.SpreadsheetReader;
+import com.winemall.starter.web.Caller;
+import com.winemall.starter.web.ProblemCodes;
+import com.winemall.starter.web.ProblemException;
+import io.swagger.v3.oas.annotations.Operation;
+import jakarta.annotation.security.RolesAllowed;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.http.MediaType;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RestController;
+
+@RestController
+class BankStatementController {
+
+    private static final Logger log = LoggerFactory.getLogger(BankStatementController.class);
+
+    private final UploadStatementHandler uploading;
+    private final ColumnChoices choices;
+    private final CurrentSettings settings;
+
+    BankStatementController(
+            UploadStatementHandler uploading, ColumnChoices choices, CurrentSettings settings) {
+        this.uploading = uploading;
+        this.choices = choices;
+        this.settings = settings;
+    }
+
+    @Operation(
+            summary = "Show the columns of a bank's spreadsheet",
+            description =
+                    """
+                    The call changes nothing, and answers how the file would be read. A statement in
+                    camt.053 has no columns to choose.
+                    """)
+    @RolesAllowed("SUPPORT")
+    @PostMapping(
+            path = "/api/bank-statements/columns",
+            consumes = MediaType.APPLICATION_OCTET_STREAM_VALUE)
+    FilePreview columns(ColumnChoice choice, @RequestBody byte[] file) {
+        return choices.preview(StatementSheet.LAYOUT, SpreadsheetReader.read(file), choice);
+    }
+
+    @Operation(
+            summary = "Upload a bank statement, and match its credits to orders",
+            description =
+                    """
+                    The body is a statement in camt.053, a ZIP archive of such statements, or a
+                    spreadsheet with the fields `date`, `amount` and `remittance`, and the optional
+                    `time`, `currency`, `payer`, `moreRemittance`, `type` and `account`. It may have
+                    5,000 credits.
+
+                    The call records no money. It stores the new credits and reversals, which
+                    `GET /api/bank-transfers` then lists, and answers with the numbers of the rows.
+                    A transfer that an earlier file had counts as `known`, even if that file had
+                    another format. Debits, pending credits and credits that are older than 90 days
+                    are not stored. Neither are the credits of another account that name no order.
+                    """)
+    @RolesAllowed("SUPPORT")
+    @ProblemCodes("409 NO_BANK_ACCOUNT")
+    @PostMapping(path = "/api/bank-statements", consumes = MediaType.APPLICATION_OCTET_STREAM_VALUE)
+    UploadedStatement upload(Caller caller, ColumnChoice choice, @RequestBody byte[] file) {
+        var account = settings.get().paymentMethods().account();
+        if (account == null) {
+            throw new ProblemException(
+                    TransferProblem.NO_BANK_ACCOUNT,
+                    "Enter the account for transfers first: PUT /api/settings/ways-to-pay");
+        }
+        var content = SpreadsheetReader.unpacked(file);
+        var statement = CamtFile.read(content).orElseGet(() -> readSheet(content, choice));
+        var uploaded = uploading.handle(statement, account, caller);
+        log.atInfo()
+                .addKeyValue("callerId", caller.id())
+                .addKeyValue("matched", uploaded.matched())
+                .addKeyValue("unmatched", uploaded.unmatched())
+                .addKeyValue("known", uploaded.known())
+                .log("bank statement uploaded");
+        return uploaded;
+    }
+
+    private BankStatement readSheet(byte[] file, ColumnChoice choice) {
+        var rows = SpreadsheetReader.read(file);
+        var mapped = choices.read(StatementSheet.LAYOUT, rows, choice);
+        var shop = settings.get();
+        var statement =
+                new StatementSheet(mapped, rows, shop.region().currency(), shop.law().country())
+                        .read();
+        choices.remember(mapped);
+        return statement;
+    }
+}

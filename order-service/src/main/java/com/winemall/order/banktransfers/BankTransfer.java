@@ -1,0 +1,137 @@
+package com.winemall.order.banktransfers;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.core.Order;
+import java.time.Instant;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/// A line of a bank statement that the shop keeps, and what has become of it.
+///
+/// @param textHash of the line as it was uploaded, which stays when its texts are erased
+/// @param orderNumbers the numbers of the shop's orders that the line names; may be empty
+/// @param obstacle why it can never be counted as money
+/// @param customerId whose name the line probably has. It stays when the match is dropped.
+/// @param decision absent while the transfer is open
+record BankTransfer(
+        UUID id,
+        StatementLine line,
+        String textHash,
+        String orderNumbers,
+        @Nullable Obstacle obstacle,
+        @Nullable Match match,
+        @Nullable CustomerId customerId,
+        Upload upload,
+        @Nullable Decision decision) {
+
+    State state() {
+        if (decision != null) {
+            return decision.entryId() == null ? State.DISMISSED : State.RECORDED;
+        }
+        if (obstacle != null) {
+            return State.NOT_COUNTED;
+        }
+        return match == null ? State.UNMATCHED : State.MATCHED;
+    }
+
+    /// Returns whether this is a reversal that may have taken the credit back.
+    boolean mayReverse(BankTransfer credit) {
+        return obstacle == Obstacle.REVERSAL
+                && line.amount() == -credit.line.amount()
+                && !line.bookedOn().isBefore(credit.line.bookedOn())
+                && (orderNumbers.isEmpty() || credit.orderNumbers.isEmpty()
+                        ? Name.of(credit.line.payer()).standsIn(Name.of(line.allText()))
+                        : orderNumbers.equals(credit.orderNumbers));
+    }
+
+    BankTransfer recorded(Order order, MatchedBy matchedBy, Decision by) {
+        return with(new Match(order.id(), matchedBy), order.customerId(), by);
+    }
+
+    /// @param by null opens it again
+    BankTransfer dismissed(@Nullable Decision by) {
+        return with(match, customerId, by);
+    }
+
+    /// The match has proved wrong, so a colleague must not find it ready to be confirmed again.
+    BankTransfer withdrawn() {
+        return with(null, customerId, null);
+    }
+
+    /// Returns this transfer with what another file tells about it.
+    ///
+    /// @param isOnShopAccount whether that file names the account that the settings have now
+    BankTransfer seenAgain(BankTransfer again, boolean isOnShopAccount) {
+        var marked =
+                new StatementLine(
+                        line.bookedOn(),
+                        line.bookedAt() == null ? again.line.bookedAt() : line.bookedAt(),
+                        line.amount(),
+                        line.currency(),
+                        line.payer(),
+                        line.remittance(),
+                        line.bankReference() == null
+                                ? again.line.bankReference()
+                                : line.bankReference());
+        boolean isFreed = obstacle == Obstacle.OTHER_ACCOUNT && isOnShopAccount;
+        boolean isVouchedFor =
+                orderNumbers.equals(again.orderNumbers)
+                        && again.obstacle == null
+                        && (!orderNumbers.isEmpty() || textHash.equals(again.textHash));
+        return new BankTransfer(
+                id,
+                marked,
+                textHash,
+                orderNumbers,
+                isFreed ? again.obstacle : obstacle,
+                match,
+                customerId,
+                isFreed ? again.upload : isVouchedFor ? upload.and(again.upload) : upload,
+                decision);
+    }
+
+    private BankTransfer with(
+            @Nullable Match nextMatch, @Nullable CustomerId customer, @Nullable Decision next) {
+        return new BankTransfer(
+                id, line, textHash, orderNumbers, obstacle, nextMatch, customer, upload, next);
+    }
+
+    record Match(OrderId orderId, MatchedBy by) {}
+
+    /// @param by the name of the member of staff who first uploaded the transfer
+    /// @param onlyBy that member, unless it is an administrator, or a colleague has since uploaded
+    ///   the same transfer
+    record Upload(String by, Instant at, @Nullable CustomerId onlyBy) {
+
+        Upload and(Upload later) {
+            return onlyBy == null || onlyBy.equals(later.onlyBy) ? this : new Upload(by, at, null);
+        }
+    }
+
+    /// @param entryId the order's entry of money; absent if the transfer was dismissed
+    record Decision(String by, Instant at, @Nullable UUID entryId) {}
+
+    enum State {
+        MATCHED,
+        UNMATCHED,
+        NOT_COUNTED,
+        RECORDED,
+        DISMISSED
+    }
+
+    /// The surest way comes first.
+    enum MatchedBy {
+        REFERENCE,
+        ORDER_NUMBER,
+        NAME_AND_AMOUNT,
+        STAFF
+    }
+
+    enum Obstacle {
+        OTHER_ACCOUNT,
+        REVERSAL,
+        OTHER_CURRENCY,
+        BATCH
+    }
+}

@@ -1,0 +1,172 @@
+package com.winemall.order.banktransfers;
+
+import com.winemall.order.banktransfers.BankStatement.Item;
+import com.winemall.order.banktransfers.BankStatement.Kind;
+import com.winemall.spreadsheets.FileFault;
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.time.format.DateTimeParseException;
+import java.util.Currency;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// One booking (`Ntry`) of a statement in camt.053. It is one transfer, or a batch with a `TxDtls`
+/// for each. Where two paths are tried, versions 02 and 08 differ.
+record CamtEntry(XmlElement entry, String account) {
+
+    private static final Pattern DECIMAL = Pattern.compile("\\d{1,18}(\\.\\d{0,9})?|\\.\\d{1,9}");
+
+    /// What banks write where a reference is required and there is none.
+    private static final Set<String> NO_REFERENCE = Set.of("NOTPROVIDED", "NONREF");
+
+    /// The codes for a returned transfer, a recalled transfer and an unpaid direct debit.
+    private static final Set<String> RETURN_CODES = Set.of("RRTN", "RPCR", "UPDD");
+
+    private static final XmlElement NO_DETAILS = new XmlElement("TxDtls", "", "", List.of());
+
+    void addTo(BankStatement statement) {
+        var status = entry.first("Sts/Cd", "Sts/Prtry", "Sts");
+        if (account.isEmpty() || status.isEmpty()) {
+            throw FileFault.DAMAGED_STATEMENT.problem();
+        }
+        var details = entry.all("NtryDtls/TxDtls").toList();
+        if (!isCredit(entry)
+                && !isReversal(entry)
+                && details.stream().noneMatch(CamtEntry::isReversal)) {
+            statement.skipDebit();
+        } else if (!status.equals("BOOK")) {
+            statement.skipPending();
+        } else if (details.size() > 1 || isAnnouncedAsBatch()) {
+            addBatch(details, statement);
+        } else {
+            // The entry has what was booked. Its details may have the amount before a fee.
+            var only = details.isEmpty() ? NO_DETAILS : details.getFirst();
+            var texts = Stream.concat(textsOf(only), entry.texts("AddtlNtryInf"));
+            statement.add(item(only, total(), kindOf(only), texts));
+        }
+    }
+
+    private boolean isAnnouncedAsBatch() {
+        return entry.texts("NtryDtls/Btch/NbOfTxs").anyMatch(it -> !it.matches("0*[01]"));
+    }
+
+    private void addBatch(List<XmlElement> details, BankStatement statement) {
+        var total = total();
+        var amounts = details.stream().flatMap(it -> amountOf(it, total).stream()).toList();
+        if (amounts.size() != details.size()
+                || amounts.stream().mapToLong(Amount::units).sum() != total.units()) {
+            var kind = isCredit(entry) && !isReversal(entry) ? Kind.BATCH : Kind.REVERSAL;
+            statement.add(item(NO_DETAILS, total, kind, entry.texts("AddtlNtryInf")));
+            return;
+        }
+        for (int i = 0; i < details.size(); i++) {
+            var transfer = details.get(i);
+            var kind = kindOf(transfer);
+            if (kind == Kind.CREDIT && amounts.get(i).units() < 0) {
+                statement.skipDebit();
+            } else {
+                statement.add(item(transfer, amounts.get(i), kind, textsOf(transfer)));
+            }
+        }
+    }
+
+    private Amount total() {
+        return entry.all("Amt")
+                .findFirst()
+                .map(it -> Amount.of(it, isCredit(entry)))
+                .orElseThrow(FileFault.DAMAGED_STATEMENT::problem);
+    }
+
+    /// Returns empty if the transfer has no amount in the currency of its batch.
+    private Optional<Amount> amountOf(XmlElement transfer, Amount total) {
+        boolean isCredit = isCredit(transfer.first("CdtDbtInd").isEmpty() ? entry : transfer);
+        return Stream.of("Amt", "AmtDtls/TxAmt/Amt", "AmtDtls/InstdAmt/Amt")
+                .flatMap(transfer::all)
+                .filter(it -> it.currency().equals(total.currency().getCurrencyCode()))
+                .findFirst()
+                .map(it -> Amount.of(it, isCredit));
+    }
+
+    private static boolean isCredit(XmlElement booking) {
+        var direction = booking.first("CdtDbtInd");
+        if (!direction.equals("CRDT") && !direction.equals("DBIT")) {
+            throw FileFault.DAMAGED_STATEMENT.problem();
+        }
+        return direction.equals("CRDT");
+    }
+
+    private Kind kindOf(XmlElement transfer) {
+        return isReversal(entry) || isReversal(transfer) ? Kind.REVERSAL : Kind.CREDIT;
+    }
+
+    /// Many banks do not set the indicator for a transfer that has come back.
+    private static boolean isReversal(XmlElement booking) {
+        return Set.of("true", "1").contains(booking.first("RvslInd"))
+                || booking.all("RtrInf").findAny().isPresent()
+                || RETURN_CODES.contains(booking.first("BkTxCd/Domn/Fmly/SubFmlyCd"));
+    }
+
+    private static Stream<String> textsOf(XmlElement transfer) {
+        return transfer.texts(
+                        "RmtInf/Strd/CdtrRefInf/Ref",
+                        "RmtInf/Ustrd",
+                        "RmtInf/Strd/RfrdDocInf/Nb",
+                        "RmtInf/Strd/AddtlRmtInf",
+                        "Refs/EndToEndId",
+                        "AddtlTxInf")
+                .filter(it -> !NO_REFERENCE.contains(it));
+    }
+
+    private Item item(XmlElement transfer, Amount amount, Kind kind, Stream<String> texts) {
+        var payer =
+                transfer.first(
+                        "RltdPties/Dbtr/Pty/Nm",
+                        "RltdPties/Dbtr/Nm",
+                        "RltdPties/UltmtDbtr/Pty/Nm",
+                        "RltdPties/UltmtDbtr/Nm");
+        var bankReference =
+                Stream.concat(transfer.texts("Refs/AcctSvcrRef"), entry.texts("AcctSvcrRef"))
+                        .filter(it -> !NO_REFERENCE.contains(it))
+                        .findFirst();
+        return new Item(
+                new StatementLine(
+                        bookedOn(),
+                        null,
+                        amount.units(),
+                        amount.currency(),
+                        payer,
+                        texts.distinct().collect(Collectors.joining(" ")),
+                        bankReference.orElse(null)),
+                kind,
+                account);
+    }
+
+    /// The day is taken as the bank has written it, so that it agrees with the bank's spreadsheet.
+    private LocalDate bookedOn() {
+        var date = entry.first("BookgDt/Dt", "BookgDt/DtTm", "ValDt/Dt", "ValDt/DtTm");
+        try {
+            return LocalDate.parse(date.substring(0, Math.min(date.length(), 10)));
+        } catch (DateTimeParseException _) {
+            throw FileFault.DAMAGED_STATEMENT.problem();
+        }
+    }
+
+    /// @param units minor units, negative for a debit
+    private record Amount(long units, Currency currency) {
+
+        static Amount of(XmlElement amount, boolean isCredit) {
+            var currency =
+                    BankStatement.currency(amount.currency())
+                            .filter(_ -> DECIMAL.matcher(amount.text()).matches())
+                            .orElseThrow(FileFault.UNREADABLE_AMOUNT::problem);
+            long units =
+                    BankStatement.minorUnits(new BigDecimal(amount.text()), currency)
+                            .orElseThrow(FileFault.UNREADABLE_AMOUNT::problem);
+            return new Amount(isCredit ? units : -units, currency);
+        }
+    }
+}

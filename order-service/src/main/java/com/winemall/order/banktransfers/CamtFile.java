@@ -1,0 +1,150 @@
+package com.winemall.order.banktransfers;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import com.winemall.spreadsheets.FileFault;
+import com.winemall.starter.web.BodyLimit;
+import com.winemall.starter.web.ProblemException;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.zip.ZipInputStream;
+import javax.xml.XMLConstants;
+import javax.xml.stream.XMLInputFactory;
+import javax.xml.stream.XMLStreamConstants;
+import javax.xml.stream.XMLStreamException;
+import javax.xml.stream.XMLStreamReader;
+
+/// Reads bank statements in the format camt.053 of ISO 20022: one XML document, or the ZIP archive
+/// with a document for each day that many banks offer.
+final class CamtFile {
+
+    private static final int ARCHIVED_FILES_MAX = 1_000;
+    private static final int DEPTH_MAX = 40;
+
+    private static final String ZIP = "PK\3\4";
+
+    /// Workbooks are ZIP archives, too.
+    private static final Set<String> WORKBOOK_PARTS = Set.of("[Content_Types].xml", "mimetype");
+
+    /// The start of a document, after any byte order mark of UTF-8. Some banks export a table in
+    /// HTML or in Excel's XML, which the reader of spreadsheets refuses with better advice.
+    private static final Pattern XML =
+            Pattern.compile("(?is)(?!.*(?:<html|<table|<workbook))(?:\\xEF\\xBB\\xBF)?\\s*<.*");
+
+    private final BankStatement found = new BankStatement();
+    private final Set<Content> statements = new HashSet<>();
+
+    private CamtFile() {}
+
+    /// Returns empty if the file is not XML, and so may be a spreadsheet.
+    ///
+    /// @throws ProblemException `INVALID_REQUEST` with a [FileFault] if it cannot be read
+    static Optional<BankStatement> read(byte[] file) {
+        var documents = startOf(file).startsWith(ZIP) ? archived(file) : List.of(file);
+        var reader = new CamtFile();
+        var inXml = documents.stream().filter(it -> XML.matcher(startOf(it)).matches()).toList();
+        inXml.forEach(reader::readDocument);
+        return inXml.isEmpty() ? Optional.empty() : Optional.of(reader.found);
+    }
+
+    private static String startOf(byte[] file) {
+        return new String(file, 0, Math.min(file.length, 1_000), ISO_8859_1);
+    }
+
+    /// Returns the files of an archive, or none if it is a workbook.
+    private static List<byte[]> archived(byte[] archive) {
+        if (isWorkbook(archive)) {
+            return List.of();
+        }
+        List<byte[]> files = new ArrayList<>();
+        int bytesLeft = BodyLimit.FILE_BYTES_MAX;
+        try (var zip = new ZipInputStream(new ByteArrayInputStream(archive), ISO_8859_1)) {
+            while (zip.getNextEntry() != null) {
+                var file = zip.readNBytes(bytesLeft);
+                bytesLeft -= file.length;
+                files.add(file);
+                if (zip.read() >= 0 || files.size() > ARCHIVED_FILES_MAX) {
+                    throw FileFault.TOO_MANY_TRANSFERS.problem();
+                }
+            }
+        } catch (IOException | IllegalArgumentException _) {
+            throw FileFault.DAMAGED_STATEMENT.problem();
+        }
+        // An archive that was cut between two files would otherwise lose days in silence.
+        if (!new String(archive, ISO_8859_1).contains("PK\5\6")) {
+            throw FileFault.DAMAGED_STATEMENT.problem();
+        }
+        return files;
+    }
+
+    /// An archive has the names of its files as plain text, so nothing has to be unpacked.
+    private static boolean isWorkbook(byte[] archive) {
+        return WORKBOOK_PARTS.stream().anyMatch(new String(archive, ISO_8859_1)::contains);
+    }
+
+    private void readDocument(byte[] document) {
+        boolean hasStatement = false;
+        try {
+            var xml = parser().createXMLStreamReader(new ByteArrayInputStream(document));
+            while (xml.hasNext()) {
+                if (xml.next() == XMLStreamConstants.DTD) {
+                    throw FileFault.NOT_A_STATEMENT.problem();
+                }
+                if (xml.isStartElement() && isStatement(xml)) {
+                    readStatement(xml);
+                    hasStatement = true;
+                }
+            }
+        } catch (XMLStreamException _) {
+            throw FileFault.DAMAGED_STATEMENT.problem();
+        }
+        if (!hasStatement) {
+            throw FileFault.NOT_A_STATEMENT.problem();
+        }
+    }
+
+    /// The JDK's own parser is taken whatever the class path has. It reads no document type, and so
+    /// resolves no entity.
+    private static XMLInputFactory parser() {
+        var factory = XMLInputFactory.newDefaultFactory();
+        factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
+        factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
+        factory.setProperty(XMLConstants.ACCESS_EXTERNAL_DTD, "");
+        factory.setProperty("jdk.xml.maxElementDepth", DEPTH_MAX);
+        return factory;
+    }
+
+    /// The reports camt.052 and camt.054 have the same entries under other names.
+    private static boolean isStatement(XMLStreamReader xml) {
+        return xml.getLocalName().equals("Stmt")
+                && String.valueOf(xml.getNamespaceURI()).contains("camt.053");
+    }
+
+    private void readStatement(XMLStreamReader xml) throws XMLStreamException {
+        var statement = new BankStatement();
+        var id = "";
+        var account = "";
+        while (xml.nextTag() == XMLStreamConstants.START_ELEMENT) {
+            var part = XmlElement.read(xml);
+            if (part.name().equals("Id")) {
+                id = part.text();
+            } else if (part.name().equals("Acct")) {
+                account = part.first("Id/IBAN", "Id/Othr/Id");
+            } else if (part.name().equals("Ntry")) {
+                new CamtEntry(part, account).addTo(statement);
+            }
+        }
+        // An archive may have a statement twice, whose transfers would then seem to be two each.
+        if (statements.add(new Content(id, statement.items())) || statement.items().isEmpty()) {
+            found.addAll(statement);
+        }
+    }
+
+    private record Content(String id, List<BankStatement.Item> items) {}
+}

@@ -1,0 +1,292 @@
+package com.winemall.order.banktransfers;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.order.banktransfers.BankTransfer.Decision;
+import com.winemall.order.banktransfers.BankTransfer.Match;
+import com.winemall.order.banktransfers.BankTransfer.MatchedBy;
+import com.winemall.order.banktransfers.BankTransfer.State;
+import com.winemall.order.orders.OrderBatches;
+import com.winemall.order.orders.SeparationOfDuties;
+import com.winemall.order.orders.core.LockedOrder;
+import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.fulfilment.FulfilmentRules.Outcome;
+import com.winemall.order.orders.core.offlinepayments.MoneyEntry;
+import com.winemall.order.orders.core.offlinepayments.OfflinePaymentRules.NewEntry;
+import com.winemall.order.sales.StaffDecisions;
+import com.winemall.starter.IdGenerator;
+import com.winemall.starter.database.commit.AfterCommit;
+import com.winemall.starter.web.Caller;
+import java.time.Clock;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/// Records transfers as money, or dismisses them. A transfer and its order's entry are stored in
+/// one transaction, so it is counted once whatever is repeated or killed.
+@Component
+class DecideTransfersHandler {
+
+    private static final Logger log = LoggerFactory.getLogger(DecideTransfersHandler.class);
+
+    private final BankTransfers transfers;
+    private final OrderMatcher matcher;
+    private final OrderBatches batches;
+    private final SeparationOfDuties duties;
+    private final StaffDecisions decisions;
+    private final TransactionTemplate transaction;
+    private final IdGenerator ids;
+    private final Clock clock;
+
+    DecideTransfersHandler(
+            BankTransfers transfers,
+            OrderMatcher matcher,
+            OrderBatches batches,
+            SeparationOfDuties duties,
+            StaffDecisions decisions,
+            TransactionTemplate transaction,
+            IdGenerator ids,
+            Clock clock) {
+        this.transfers = transfers;
+        this.matcher = matcher;
+        this.batches = batches;
+        this.duties = duties;
+        this.decisions = decisions;
+        this.transaction = transaction;
+        this.ids = ids;
+        this.clock = clock;
+    }
+
+    /// Records transfers for the orders to which they are matched. One that is refused does not
+    /// stop the others.
+    ///
+    /// @return the result for the id of each transfer that exists
+    Map<UUID, TransferResult> confirm(Map<UUID, Choice> choices, Caller caller) {
+        var orders = choices.values().stream().map(Choice::orderId).collect(Collectors.toSet());
+        return batches.changeAndGet(
+                orders,
+                batch -> {
+                    transfers.lock();
+                    var chosen = transfers.withIds(choices.keySet());
+                    var current = matcher.current(matchedOrders(chosen));
+                    var reversals = transfers.reversalsOf(chosen);
+                    Map<UUID, TransferResult> results = new HashMap<>();
+                    for (var transfer : chosen) {
+                        var choice = Objects.requireNonNull(choices.get(transfer.id()));
+                        results.put(
+                                transfer.id(),
+                                isMatched(transfer, choice.orderId(), current)
+                                        ? record(
+                                                transfer,
+                                                batch.get(choice.orderId()),
+                                                Objects.requireNonNull(transfer.match()).by(),
+                                                choice.accepted(),
+                                                reversals,
+                                                caller)
+                                        : TransferResult.of(transfer, Result.CHANGED));
+                    }
+                    return results;
+                });
+    }
+
+    /// Records a transfer for an order that staff have chosen.
+    ///
+    /// @param order as [OrderMatcher#current] returns it
+    TransferResult assign(
+            BankTransfer seen, Order order, @Nullable Effect accepted, Caller caller) {
+        if (isMatched(seen, order.id(), matcher.current(matchedOrders(List.of(seen))))) {
+            return confirm(Map.of(seen.id(), new Choice(order.id(), accepted)), caller)
+                    .getOrDefault(seen.id(), TransferResult.of(seen, Result.CHANGED));
+        }
+        if (seen.decision() != null) {
+            return TransferResult.of(seen, Result.CHANGED);
+        }
+        var reversals = transfers.reversalsOf(List.of(seen));
+        Function<LockedOrder, TransferResult> step =
+                locked ->
+                        whileUnchanged(
+                                seen,
+                                it -> record(it, locked, MatchedBy.STAFF, accepted, reversals, caller));
+        return takingFromItsOrder(
+                seen,
+                caller,
+                () -> batches.changeAndGet(Set.of(order.id()), it -> step.apply(it.get(order.id()))));
+    }
+
+    TransferResult dismiss(BankTransfer seen, Caller caller) {
+        if (seen.decision() != null) {
+            return TransferResult.of(
+                    seen, seen.state() == State.DISMISSED ? Result.UNCHANGED : Result.CHANGED);
+        }
+        var decision = new Decision(caller.name(), clock.instant(), null);
+        return takingFromItsOrder(seen, caller, () -> change(seen, decision, caller));
+    }
+
+    TransferResult reopen(BankTransfer seen, Caller caller) {
+        return switch (seen.state()) {
+            case DISMISSED -> change(seen, null, caller);
+            case RECORDED -> TransferResult.of(seen, Result.CHANGED);
+            case MATCHED, UNMATCHED, NOT_COUNTED -> TransferResult.of(seen, Result.UNCHANGED);
+        };
+    }
+
+    /// @param dismissal null opens the transfer again
+    private TransferResult change(BankTransfer seen, @Nullable Decision dismissal, Caller caller) {
+        return Objects.requireNonNull(
+                transaction.execute(_ ->
+                        whileUnchanged(seen, it -> store(it.dismissed(dismissal), null, caller))));
+    }
+
+    /// Takes the step under the lock, unless a colleague has decided since the checks were made.
+    private TransferResult whileUnchanged(
+            BankTransfer seen, Function<BankTransfer, TransferResult> step) {
+        transfers.lock();
+        return transfers.withIds(List.of(seen.id())).stream()
+                .filter(it -> it.state() == seen.state() && Objects.equals(it.match(), seen.match()))
+                .findAny()
+                .map(step)
+                .orElseGet(() -> TransferResult.of(seen, Result.CHANGED));
+    }
+
+    /// Guards a step that keeps a transfer from the order to which it is matched. That order may
+    /// then lapse, so the step is a decision about its sale. And a reversal must not be hidden by
+    /// the customer whose money it has taken back.
+    private TransferResult takingFromItsOrder(
+            BankTransfer transfer, Caller caller, Supplier<TransferResult> step) {
+        var match = transfer.match();
+        if (match == null) {
+            return step.get();
+        }
+        if (duties.barsCallerFrom(Objects.requireNonNull(transfer.customerId()))) {
+            return TransferResult.of(transfer, Result.OWN_ORDER);
+        }
+        var ofSale = decisions.openOrder(match.orderId()).orElse(null);
+        if (ofSale == null) {
+            return step.get();
+        }
+        var decision = ids.next();
+        if (!decisions.add(decision, ofSale.offerId(), caller.id())) {
+            return TransferResult.of(transfer, Result.CONFLICT_OF_INTEREST);
+        }
+        var result = step.get();
+        if (result.result() != Result.DONE) {
+            decisions.remove(decision);
+        }
+        return result;
+    }
+
+    private TransferResult record(
+            BankTransfer transfer,
+            LockedOrder locked,
+            MatchedBy by,
+            @Nullable Effect accepted,
+            List<BankTransfer> reversals,
+            Caller caller) {
+        var order = locked.order();
+        var refusal = whyNot(transfer, order);
+        if (refusal != null) {
+            return TransferResult.of(transfer, refusal);
+        }
+        var effect = Effect.of(transfer, order, List.of(), reversals, clock.instant());
+        if (effect == Effect.OWN_UPLOAD) {
+            return new TransferResult(transfer.id(), Result.OWN_UPLOAD, effect);
+        }
+        if (effect != Effect.PAYS && effect != accepted) {
+            return new TransferResult(transfer.id(), Result.NOT_ACCEPTED, effect);
+        }
+        var entry =
+                new NewEntry(
+                        ids.next(),
+                        MoneyEntry.Kind.RECEIVED,
+                        MoneyEntry.Means.TRANSFER,
+                        transfer.line().amount(),
+                        caller.name());
+        if (!(locked.offlinePayment().record(entry, true) instanceof Outcome.Done)) {
+            return TransferResult.of(transfer, Result.TOO_MANY_ENTRIES);
+        }
+        var decision = new Decision(caller.name(), clock.instant(), entry.id());
+        return store(transfer.recorded(order, by, decision), effect, caller);
+    }
+
+    private @Nullable Result whyNot(BankTransfer transfer, Order order) {
+        if (transfer.state() == State.RECORDED) {
+            return Result.UNCHANGED;
+        }
+        if (transfer.obstacle() != null) {
+            return Result.NOT_COUNTED;
+        }
+        if (transfer.decision() != null || order.offline().reinstatedAs() != null) {
+            return Result.CHANGED;
+        }
+        if (duties.barsCallerFrom(order.customerId())) {
+            return Result.OWN_ORDER;
+        }
+        return order.offlinePayment() == null ? Result.NO_DIRECT_PAYMENT : null;
+    }
+
+    private TransferResult store(BankTransfer transfer, @Nullable Effect effect, Caller caller) {
+        transfers.store(List.of(transfer));
+        var match = transfer.match();
+        AfterCommit.run(() ->
+                log.atInfo()
+                        .addKeyValue("transferId", transfer.id())
+                        .addKeyValue("state", transfer.state())
+                        .addKeyValue("orderId", match == null ? null : match.orderId())
+                        .addKeyValue("callerId", caller.id())
+                        .log("bank transfer decided"));
+        return new TransferResult(transfer.id(), Result.DONE, effect);
+    }
+
+    private static boolean isMatched(
+            BankTransfer transfer, OrderId order, Map<OrderId, Order> current) {
+        var match = transfer.match();
+        var matched = match == null ? null : current.get(match.orderId());
+        return matched != null && matched.id().equals(order);
+    }
+
+    static List<OrderId> matchedOrders(Collection<BankTransfer> transfers) {
+        return transfers.stream()
+                .flatMap(it -> Stream.ofNullable(it.match()))
+                .map(Match::orderId)
+                .toList();
+    }
+
+    /// @param accepted the effect that staff have seen and accepted
+    record Choice(OrderId orderId, @Nullable Effect accepted) {}
+
+    /// @param effect what recording it has meant, or would mean
+    record TransferResult(UUID id, Result result, @Nullable Effect effect) {
+
+        static TransferResult of(BankTransfer transfer, Result result) {
+            return new TransferResult(transfer.id(), result, null);
+        }
+    }
+
+    enum Result {
+        DONE,
+        /// It was done before.
+        UNCHANGED,
+        /// The transfer is gone, was decided otherwise, or is not matched to this order.
+        CHANGED,
+        /// The effect is not the accepted one.
+        NOT_ACCEPTED,
+        NOT_COUNTED,
+        NO_DIRECT_PAYMENT,
+        TOO_MANY_ENTRIES,
+        OWN_ORDER,
+        OWN_UPLOAD,
+        CONFLICT_OF_INTEREST
+    }
+}

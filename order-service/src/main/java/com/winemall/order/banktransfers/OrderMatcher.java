@@ -1,0 +1,149 @@
+package com.winemall.order.banktransfers;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.TransferReference;
+import com.winemall.order.banktransfers.BankTransfer.MatchedBy;
+import com.winemall.order.orders.OrderList;
+import com.winemall.order.orders.Orders;
+import com.winemall.order.orders.core.Order;
+import com.winemall.order.shop.Members;
+import com.winemall.starter.web.Caller;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/// Finds the order that a transfer is for. Only orders with an offline payment are considered.
+@Component
+class OrderMatcher {
+
+    private final Orders orders;
+    private final OrderList list;
+    private final Members members;
+
+    OrderMatcher(Orders orders, OrderList list, Members members) {
+        this.orders = orders;
+        this.list = list;
+        this.members = members;
+    }
+
+    /// Returns what each line names, in the order of the lines.
+    List<Named> byNumber(List<StatementLine> lines) {
+        var numbers =
+                lines.stream()
+                        .flatMap(it -> OrderId.numbersIn(it.allText()).stream())
+                        .collect(Collectors.toSet());
+        Map<String, List<Order>> byNumber = new HashMap<>();
+        var named = list.named(numbers);
+        var found = byId(named.values().stream().flatMap(List::stream).toList());
+        named.forEach((number, ids) ->
+                byNumber.put(
+                        number,
+                        ids.stream()
+                                .map(found::get)
+                                .filter(it -> it != null && it.offlinePayment() != null)
+                                .toList()));
+        return lines.stream().map(it -> named(it.allText(), byNumber)).toList();
+    }
+
+    /// Any eight digits may be an order's number by chance, so they count only without a reference.
+    private static Named named(String text, Map<String, List<Order>> byNumber) {
+        var references =
+                TransferReference.in(text).stream().map(TransferReference::orderNumber).toList();
+        var numbers =
+                (references.isEmpty() ? OrderId.numbersIn(text) : references)
+                        .stream()
+                                .filter(it -> !byNumber.getOrDefault(it, List.of()).isEmpty())
+                                .distinct()
+                                .sorted()
+                                .toList();
+        var candidates =
+                numbers.stream()
+                        .flatMap(it -> byNumber.getOrDefault(it, List.of()).stream())
+                        .toList();
+        var chosen =
+                candidates.size() == 1
+                        ? candidates
+                        : candidates.stream().filter(it -> it.offline().moneyMissing() > 0).toList();
+        return new Named(
+                String.join(" ", numbers),
+                chosen.size() == 1 ? chosen.getFirst() : null,
+                references.isEmpty() ? MatchedBy.ORDER_NUMBER : MatchedBy.REFERENCE);
+    }
+
+    /// Looks up the customers whose transfers of these amounts are awaited. It calls user-service,
+    /// so it must not run in a transaction.
+    ///
+    /// @param taken the orders that other transfers name
+    Proposals proposals(Set<Long> amounts, Set<OrderId> taken) {
+        var awaited =
+                amounts.isEmpty()
+                        ? List.<Order>of()
+                        : orders.findAll(orders.awaitingTransfer()).stream()
+                                .filter(it -> amounts.contains(it.offline().moneyMissing()))
+                                .filter(it -> !taken.contains(it.id()))
+                                .sorted(Comparator.comparing(Order::placedAt))
+                                .toList();
+        Map<CustomerId, Name> names = new HashMap<>();
+        var customers = awaited.stream().map(Order::customerId).collect(Collectors.toSet());
+        members.withIds(customers, Caller.currentAuthorization())
+                .forEach(it -> names.put(it.id(), Name.of(it.name())));
+        return new Proposals(new ArrayList<>(awaited), names);
+    }
+
+    /// Returns, for each of these orders, the one that has its money now: the order itself, or the
+    /// one as which it was reinstated. Unknown ids are left out.
+    Map<OrderId, Order> current(Collection<OrderId> ids) {
+        var found = byId(ids);
+        found.replaceAll((_, order) -> {
+            var latest = order;
+            while (latest.offline().reinstatedAs() != null) {
+                var successor = Objects.requireNonNull(latest.offline().reinstatedAs());
+                latest = orders.find(successor).orElseThrow();
+            }
+            return latest;
+        });
+        return found;
+    }
+
+    private Map<OrderId, Order> byId(Collection<OrderId> ids) {
+        Map<OrderId, Order> found = new HashMap<>();
+        orders.findAll(Set.copyOf(ids)).forEach(it -> found.put(it.id(), it));
+        return found;
+    }
+
+    /// @param numbers of the orders that a line names, separated by spaces
+    /// @param order absent if the line names none, or several that await money
+    record Named(String numbers, @Nullable Order order, MatchedBy by) {}
+
+    /// Proposes each order once.
+    record Proposals(List<Order> awaited, Map<CustomerId, Name> names) {
+
+        /// Returns the oldest order with this amount of the one customer who has the payer's name.
+        Optional<Order> take(StatementLine line) {
+            var payer = Name.of(line.payer().isEmpty() ? line.remittance() : line.payer());
+            var fitting =
+                    awaited.stream()
+                            .filter(it -> it.offline().moneyMissing() == line.amount())
+                            .filter(it -> {
+                                var name = names.get(it.customerId());
+                                return name != null && name.isThatOf(payer);
+                            })
+                            .toList();
+            if (fitting.stream().map(Order::customerId).distinct().count() != 1) {
+                return Optional.empty();
+            }
+            awaited.remove(fitting.getFirst());
+            return Optional.of(fitting.getFirst());
+        }
+    }
+}

@@ -1,0 +1,56 @@
+package com.winemall.order.banktransfers;
+
+import com.winemall.contracts.Alphanumerics;
+import com.winemall.starter.secret.Sha256;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.util.Currency;
+import java.util.HexFormat;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// A credit or a reversal, as a bank statement of any format has it. The payer's account and
+/// address are never read.
+///
+/// @param bookedAt in minutes, if a spreadsheet has the time
+/// @param amount in minor units of its currency; negative if the bank has taken a credit back
+/// @param payer empty if the statement does not name one
+/// @param remittance the reference and all other texts of the transfer
+/// @param bankReference what the bank calls this booking, if the statement tells
+record StatementLine(
+        LocalDate bookedOn,
+        @Nullable LocalTime bookedAt,
+        long amount,
+        Currency currency,
+        String payer,
+        String remittance,
+        @Nullable String bankReference) {
+
+    private static final int NAME_LENGTH_MAX = 140;
+    private static final int TEXT_LENGTH_MAX = 500;
+    private static final Pattern SPACES = Pattern.compile("[\\s\\p{Cc}]+");
+
+    StatementLine {
+        payer = tidy(payer, NAME_LENGTH_MAX);
+        remittance = tidy(remittance, TEXT_LENGTH_MAX);
+        bankReference = bankReference == null ? null : tidy(bankReference, NAME_LENGTH_MAX);
+    }
+
+    /// Korean banks have no field for a reference, so customers add it to their name.
+    String allText() {
+        return payer + " " + remittance;
+    }
+
+    String textHash() {
+        var plain = Alphanumerics.of(allText()).toLowerCase(Locale.ROOT);
+        return HexFormat.of().formatHex(Sha256.of(plain));
+    }
+
+    private static String tidy(String text, int lengthMax) {
+        var line = SPACES.matcher(text).replaceAll(" ").strip();
+        return line.codePointCount(0, line.length()) <= lengthMax
+                ? line
+                : line.substring(0, line.offsetByCodePoints(0, lengthMax)).strip();
+    }
+}

@@ -1,0 +1,18 @@
+package com.winemall.order.banktransfers;
+
+import com.winemall.starter.web.Problem;
+
+interface TransferProblem {
+
+    Problem NO_BANK_ACCOUNT =
+            new Problem("NO_BANK_ACCOUNT", 409, "The shop has no account for transfers");
+    Problem TRANSFER_NOT_FOUND = new Problem("TRANSFER_NOT_FOUND", 404, "Transfer not found");
+    Problem TRANSFER_DECIDED =
+            new Problem("TRANSFER_DECIDED", 409, "The transfer was decided otherwise");
+    Problem TRANSFER_NOT_COUNTED =
+            new Problem("TRANSFER_NOT_COUNTED", 409, "The transfer cannot be counted as money");
+    Problem EFFECT_NOT_ACCEPTED =
+            new Problem("EFFECT_NOT_ACCEPTED", 409, "The transfer does not simply pay the order");
+    Problem OWN_UPLOAD =
+            new Problem("OWN_UPLOAD", 403, "Only the order's customer has uploaded the transfer");
+}

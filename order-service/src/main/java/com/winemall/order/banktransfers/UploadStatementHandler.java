@@ -1,0 +1,227 @@
+package com.winemall.order.banktransfers;
+
+import com.winemall.contracts.Alphanumerics;
+import com.winemall.contracts.OrderId;
+import com.winemall.order.banktransfers.BankStatement.Item;
+import com.winemall.order.banktransfers.BankTransfer.Match;
+import com.winemall.order.banktransfers.BankTransfer.MatchedBy;
+import com.winemall.order.banktransfers.BankTransfer.Obstacle;
+import com.winemall.order.banktransfers.BankTransfer.State;
+import com.winemall.order.banktransfers.BankTransfer.Upload;
+import com.winemall.order.banktransfers.OrderMatcher.Named;
+import com.winemall.order.orders.core.Order;
+import com.winemall.settings.BankAccount;
+import com.winemall.settings.CurrentSettings;
+import com.winemall.spreadsheets.FileFault;
+import com.winemall.starter.IdGenerator;
+import com.winemall.starter.web.Caller;
+import com.winemall.tokens.Role;
+import java.time.Clock;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/// Stores the new transfers of a statement with their matches. It records no money.
+@Component
+class UploadStatementHandler {
+
+    /// A bank books the transfers of a weekend or a holiday on its next working day. A later date
+    /// was read wrongly.
+    private static final int DAYS_AHEAD_MAX = 10;
+
+    private static final int DOMESTIC_NUMBER_LENGTH_MIN = 6;
+
+    private final BankTransfers transfers;
+    private final OrderMatcher matcher;
+    private final TransactionTemplate transaction;
+    private final CurrentSettings settings;
+    private final IdGenerator ids;
+    private final Clock clock;
+
+    UploadStatementHandler(
+            BankTransfers transfers,
+            OrderMatcher matcher,
+            TransactionTemplate transaction,
+            CurrentSettings settings,
+            IdGenerator ids,
+            Clock clock) {
+        this.transfers = transfers;
+        this.matcher = matcher;
+        this.transaction = transaction;
+        this.settings = settings;
+        this.ids = ids;
+        this.clock = clock;
+    }
+
+    UploadedStatement handle(BankStatement statement, BankAccount account, Caller caller) {
+        var today = LocalDate.ofInstant(clock.instant(), settings.get().zone());
+        var all = statement.items().stream().filter(it -> it.line().amount() != 0).toList();
+        if (all.stream().anyMatch(it -> it.line().bookedOn().isAfter(today.plusDays(DAYS_AHEAD_MAX)))) {
+            throw FileFault.UNREADABLE_DATE.problem();
+        }
+        var oldest = today.minusDays(BankTransfers.KNOWN_FOR_DAYS);
+        var recent = all.stream().filter(it -> !it.line().bookedOn().isBefore(oldest)).toList();
+        var named = matcher.byNumber(recent.stream().map(Item::line).toList());
+        var lines =
+                IntStream.range(0, recent.size())
+                        .mapToObj(i ->
+                                new Line(
+                                        recent.get(i),
+                                        named.get(i),
+                                        obstacleOf(recent.get(i), account)))
+                        .toList();
+
+        var upload =
+                new Upload(caller.name(), clock.instant(), caller.has(Role.ADMIN) ? null : caller.id());
+        var kept = lines.stream().filter(Line::concernsShop).toList();
+        var uploaded = matched(kept, upload);
+        Set<UUID> onShopAccount = new HashSet<>();
+        for (int i = 0; i < kept.size(); i++) {
+            if (kept.get(i).namesShopAccount()) {
+                onShopAccount.add(uploaded.get(i).id());
+            }
+        }
+        var added = Objects.requireNonNull(transaction.execute(_ -> add(uploaded, onShopAccount)));
+
+        return new UploadedStatement(
+                count(added, State.MATCHED),
+                count(added, State.UNMATCHED),
+                count(added, State.NOT_COUNTED),
+                uploaded.size() - added.size(),
+                statement.debits(),
+                statement.pending(),
+                all.size() - recent.size(),
+                lines.size() - kept.size(),
+                lines.stream()
+                        .filter(it -> it.obstacle() == Obstacle.OTHER_ACCOUNT)
+                        .map(it -> it.item().account())
+                        .distinct()
+                        .limit(UploadedStatement.ACCOUNTS_MAX)
+                        .toList());
+    }
+
+    private @Nullable Obstacle obstacleOf(Item item, BankAccount account) {
+        if (!item.account().isEmpty() && !isSameAccount(item.account(), account.number())) {
+            return Obstacle.OTHER_ACCOUNT;
+        }
+        boolean isForeign = !item.line().currency().equals(settings.get().region().currency());
+        return switch (item.kind()) {
+            case REVERSAL -> Obstacle.REVERSAL;
+            case BATCH -> Obstacle.BATCH;
+            case CREDIT -> isForeign ? Obstacle.OTHER_CURRENCY : null;
+        };
+    }
+
+    /// A file or the settings may have the domestic number, which is a part of the IBAN.
+    static boolean isSameAccount(String one, String other) {
+        var first = plainAccount(one);
+        var second = plainAccount(other);
+        return first.equals(second) || isPartOfIban(first, second) || isPartOfIban(second, first);
+    }
+
+    private static String plainAccount(String number) {
+        return Alphanumerics.of(number).toUpperCase(Locale.ROOT).replaceFirst("^(IBAN|0+)", "");
+    }
+
+    private static boolean isPartOfIban(String number, String iban) {
+        return number.length() >= DOMESTIC_NUMBER_LENGTH_MIN
+                && iban.matches("[A-Z]{2}\\d{2}.+")
+                && iban.contains(number);
+    }
+
+    /// Returns a transfer for each line, in the same order.
+    private List<BankTransfer> matched(List<Line> lines, Upload upload) {
+        Set<OrderId> taken = new HashSet<>();
+        for (var line : lines) {
+            var order = line.named().order();
+            if (order != null && line.obstacle() == null) {
+                taken.add(order.id());
+            }
+        }
+        var proposals =
+                matcher.proposals(
+                        lines.stream()
+                                .filter(Line::needsProposal)
+                                .map(it -> it.item().line().amount())
+                                .collect(Collectors.toSet()),
+                        taken);
+        List<BankTransfer> matched = new ArrayList<>();
+        for (var line : lines) {
+            matched.add(
+                    line.needsProposal()
+                            ? transfer(
+                                    line,
+                                    proposals.take(line.item().line()).orElse(null),
+                                    MatchedBy.NAME_AND_AMOUNT,
+                                    upload)
+                            : transfer(line, line.named().order(), line.named().by(), upload));
+        }
+        return matched;
+    }
+
+    private BankTransfer transfer(Line line, @Nullable Order order, MatchedBy by, Upload upload) {
+        return new BankTransfer(
+                ids.next(),
+                line.item().line(),
+                line.item().line().textHash(),
+                line.named().numbers(),
+                line.obstacle(),
+                order == null ? null : new Match(order.id(), by),
+                order == null ? null : order.customerId(),
+                upload,
+                null);
+    }
+
+    /// Returns the transfers that were new.
+    private List<BankTransfer> add(List<BankTransfer> uploaded, Set<UUID> onShopAccount) {
+        transfers.lock();
+        var days = uploaded.stream().map(it -> it.line().bookedOn()).collect(Collectors.toSet());
+        var known = Duplicates.among(uploaded, transfers.bookedOn(days));
+        List<BankTransfer> added = new ArrayList<>();
+        List<BankTransfer> changed = new ArrayList<>();
+        for (var transfer : uploaded) {
+            var stored = known.get(transfer.id());
+            if (stored == null) {
+                added.add(transfer);
+                continue;
+            }
+            var completed = stored.seenAgain(transfer, onShopAccount.contains(transfer.id()));
+            if (!completed.equals(stored)) {
+                changed.add(completed);
+            }
+        }
+        transfers.store(added);
+        transfers.store(changed);
+        return added;
+    }
+
+    private static int count(List<BankTransfer> transfers, State state) {
+        return (int) transfers.stream().filter(it -> it.state() == state).count();
+    }
+
+    private record Line(Item item, Named named, @Nullable Obstacle obstacle) {
+
+        /// Another account may be a private one, whose payers are none of the shop's business.
+        boolean concernsShop() {
+            return obstacle != Obstacle.OTHER_ACCOUNT || !named.numbers().isEmpty();
+        }
+
+        boolean namesShopAccount() {
+            return obstacle != Obstacle.OTHER_ACCOUNT && !item.account().isEmpty();
+        }
+
+        boolean needsProposal() {
+            return obstacle == null && named.numbers().isEmpty();
+        }
+    }
+}

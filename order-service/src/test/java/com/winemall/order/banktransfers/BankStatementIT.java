@@ -1,0 +1,472 @@
+package com.winemall.order.banktransfers;
+
+import static com.winemall.order.Concurrently.atOnce;
+import static com.winemall.order.Concurrently.inBackground;
+import static com.winemall.order.Shop.TOTAL;
+import static com.winemall.order.banktransfers.ProwideStatement.Transfer.withText;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.winemall.contracts.CancelReason;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.OrderLine;
+import com.winemall.contracts.Topics;
+import com.winemall.contracts.TransferReference;
+import com.winemall.contracts.order.OrderEvent.PaymentAuthorized;
+import com.winemall.contracts.product.ProductCommand;
+import com.winemall.contracts.product.ProductCommand.ExtendHold;
+import com.winemall.contracts.reply.ExtensionReply.HoldExtended;
+import com.winemall.contracts.reply.OrderReply;
+import com.winemall.contracts.user.UserEvent;
+import com.winemall.contracts.user.UserEvent.CustomerLeft;
+import com.winemall.order.Answer;
+import com.winemall.order.Client;
+import com.winemall.order.OrderServiceTest;
+import com.winemall.order.Shop;
+import com.winemall.order.banktransfers.ProwideStatement.Kind;
+import com.winemall.order.banktransfers.ProwideStatement.Transfer;
+import com.winemall.order.sales.KnownMembers;
+import com.winemall.starter.jobs.Housekeeping;
+import com.winemall.starter.settings.SettingsReadModel;
+import com.winemall.test.TestClock;
+import com.winemall.test.TestTopic;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Locale;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import tools.jackson.databind.JsonNode;
+
+@OrderServiceTest
+class BankStatementIT {
+
+    private static final String IBAN = "DE89370400440532013000";
+    private static final String OTHER_IBAN = "DE02120300000000202051";
+
+    @AutoClose
+    private final TestTopic<ProductCommand> commands = TestTopic.open(Topics.PRODUCT_COMMANDS);
+
+    @AutoClose private final TestTopic<OrderReply> replies = TestTopic.open(Topics.ORDER_REPLIES);
+    @AutoClose private final Shop shop;
+    private final SettingsReadModel readModel;
+    private final JdbcClient jdbc;
+    private final Client clerk;
+    private final LocalDate today = LocalDate.ofInstant(TestClock.now(), ZoneOffset.UTC);
+
+    BankStatementIT(@LocalServerPort int port, SettingsReadModel readModel, JdbcClient jdbc) {
+        this.shop = new Shop(port);
+        this.readModel = readModel;
+        this.jdbc = jdbc;
+        this.clerk = shop.newStaff("SUPPORT");
+    }
+
+    @BeforeEach
+    void offer_transfers() {
+        useAccount("DE89 3704 0044 0532 0130 00");
+    }
+
+    /// Other tests rely on the values of the properties.
+    @AfterEach
+    void forget_all_changes() {
+        jdbc.sql("delete from bank_transfer").update();
+        jdbc.sql("delete from settings_change").update();
+        readModel.store("{\"version\":%d}".formatted(readModel.get().version() + 1));
+        readModel.refresh();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"02", "08"})
+    void a_statement_that_another_library_wrote_is_matched_and_pays_its_orders(String version) {
+        var first = awaiting();
+        var second = awaiting();
+        var third = awaiting();
+        var broken = reference(second).toLowerCase(Locale.ROOT);
+        var file =
+                statement()
+                        .credit(new Transfer("Kim", TOTAL, reference(first), List.of()))
+                        .credit(
+                                withText("Lee", TOTAL, "wine " + broken.substring(0, 7), broken.substring(7)),
+                                withText("Park", TOTAL, "Order " + third.number()))
+                        .credit(withText("Card settlement", 1_234))
+                        .add(Kind.PENDING, "KRW", paying(first))
+                        .add(Kind.DEBIT, "KRW", withText("Landlord", 500_000, "Rent"))
+                        .inVersion(version);
+
+        assertThat(counts(upload(clerk, file)))
+                .isEqualTo("matched 3, unmatched 1, debits 1, pending 1");
+        assertThat(listed("MATCHED"))
+                .extracting(it -> fields(it, "payer", "orderId", "matchedBy", "effect", "sure"))
+                .containsExactlyInAnyOrder(
+                        "Kim " + first + " REFERENCE PAYS true",
+                        "Lee " + second + " REFERENCE PAYS true",
+                        "Park " + third + " ORDER_NUMBER PAYS true");
+        assertThat(received(first)).isEmpty();
+
+        assertThat(confirm(clerk, listed("MATCHED"), false)).containsExactly("DONE", "DONE", "DONE");
+        for (var order : List.of(first, second, third)) {
+            shop.saga.await(order, PaymentAuthorized.class);
+            shop.saga.commitStock(order);
+            shop.admin.awaitStatus(order, "PREPARING");
+        }
+        assertThat(counts(upload(clerk, file))).isEqualTo("known 4, debits 1, pending 1");
+        assertThat(listed("OPEN")).extracting(it -> fields(it, "payer")).containsExactly("Card settlement");
+    }
+
+    @Test
+    void two_equal_transfers_count_twice_and_their_spreadsheet_changes_nothing() {
+        var order = awaiting();
+        upload(clerk, statement().credit(paying(order)).credit(paying(order)).inVersion("08"));
+        var row = "VIR SEPA KIM %s;%d".formatted(reference(order), TOTAL);
+
+        assertThat(counts(upload(clerk, sheet(row, row)))).isEqualTo("known 2");
+        var both = listed("MATCHED");
+        assertThat(both)
+                .extracting(it -> fields(it, "effect", "sure"))
+                .containsExactly("PAYS true", "POSSIBLE_DUPLICATE false");
+        assertThat(confirm(clerk, both, true)).containsExactly("DONE", "DONE");
+        assertThat(received(order)).containsExactly(TOTAL, TOTAL);
+        assertThat(shop.admin.get(order).number("/directPayment/surplus")).isEqualTo(TOTAL);
+        assertThat(counts(upload(clerk, sheet(row, row, row)))).isEqualTo("matched 1, known 2");
+    }
+
+    @Test
+    void clerks_who_upload_and_confirm_at_once_record_each_transfer_once() {
+        var order = awaiting();
+        var file = statement().credit(withText("Kim", 9_000, reference(order))).inVersion("02");
+
+        atOnce(4, _ -> upload(shop.newStaff("SUPPORT"), file).expect(200));
+        var shown = listed("MATCHED");
+        var results = atOnce(4, _ -> confirm(shop.newStaff("SUPPORT"), shown, true).getFirst());
+
+        assertThat(shown).hasSize(1);
+        assertThat(results).containsExactlyInAnyOrder("DONE", "UNCHANGED", "UNCHANGED", "UNCHANGED");
+        assertThat(received(order)).containsExactly(9_000L);
+    }
+
+    @Test
+    void any_other_amount_than_the_missing_one_has_to_be_accepted() {
+        var little = awaiting();
+        var much = awaiting();
+        var late = awaiting();
+        var typed = awaiting();
+        shop.saga.cancel(late, CancelReason.PAYMENT_TIMEOUT);
+        shop.admin.awaitStatus(late, "TIMEOUT");
+        clerk.post(
+                        typed,
+                        "money-entries",
+                        "{\"id\":\"%s\",\"kind\":\"RECEIVED\",\"means\":\"TRANSFER\",\"amount\":%d,\"acceptDifference\":true}"
+                                .formatted(UUID.randomUUID(), TOTAL / 2))
+                .expect(200);
+        upload(
+                clerk,
+                sheet(
+                        reference(little) + ";1000",
+                        reference(much) + ";100000",
+                        reference(late) + ";" + TOTAL,
+                        reference(typed) + ";" + TOTAL / 2));
+        var shown = listed("MATCHED");
+
+        assertThat(shown)
+                .extracting(it -> fields(it, "orderId", "effect"))
+                .containsExactlyInAnyOrder(
+                        little + " TOO_LITTLE",
+                        much + " TOO_MUCH",
+                        late + " TOO_LATE",
+                        typed + " POSSIBLE_DUPLICATE");
+        assertThat(confirm(clerk, shown, false)).containsOnly("NOT_ACCEPTED");
+        assertThat(confirm(clerk, shown, true)).containsOnly("DONE");
+        assertThat(shop.admin.get(little).number("/directPayment/missing")).isEqualTo(TOTAL - 1_000);
+        assertThat(shop.admin.get(much).number("/directPayment/surplus")).isEqualTo(100_000 - TOTAL);
+        assertThat(shop.admin.get(late).number("/directPayment/surplus")).isEqualTo(TOTAL);
+    }
+
+    @Test
+    void a_name_and_an_amount_are_only_a_proposal_and_namesakes_get_none(
+            @Autowired KnownMembers members) {
+        var customers = List.of(shop.newCustomer(), shop.newCustomer(), shop.newCustomer());
+        members.add(customers.get(0).id(), "Jürgen Groß", true);
+        members.add(customers.get(1).id(), "Zoé Petit", true);
+        members.add(customers.get(2).id(), "Zoe Petit", true);
+        var orders = customers.stream().map(this::awaiting).toList();
+
+        upload(clerk, sheet("VIR M GROSS JUERGEN;" + TOTAL, "VIR MME ZOE PETIT;" + TOTAL));
+
+        assertThat(listed("MATCHED"))
+                .extracting(it -> fields(it, "orderId", "matchedBy", "sure"))
+                .containsExactly(orders.getFirst() + " NAME_AND_AMOUNT false");
+        assertThat(listed("UNMATCHED")).hasSize(1);
+    }
+
+    @Test
+    void a_withdrawn_entry_frees_its_transfer_for_another_order() {
+        var wrong = awaiting();
+        var right = awaiting();
+        upload(clerk, sheet(reference(wrong) + ";9000"));
+        var stale = listed("MATCHED");
+        confirm(clerk, stale, true);
+        assign(clerk, stale.getFirst(), right, "TOO_LITTLE").assertProblem(409, "TRANSFER_DECIDED");
+
+        var entry = shop.admin.get(wrong).text("/directPayment/entries/0/id");
+        clerk.delete("/api/orders/" + wrong + "/money-entries/" + entry).expect(200);
+
+        assertThat(confirm(clerk, stale, true)).containsExactly("CHANGED");
+        var freed = listed("UNMATCHED").getFirst();
+        var refused = assign(clerk, freed, right, "PAYS");
+        refused.assertProblem(409, "EFFECT_NOT_ACCEPTED");
+        assertThat(assign(clerk, freed, right, refused.text("effect")).expect(200).text("matchedBy"))
+                .isEqualTo("STAFF");
+        assign(clerk, freed, right, "TOO_LITTLE").expect(200);
+        assertThat(received(wrong)).isEmpty();
+        assertThat(received(right)).containsExactly(9_000L);
+    }
+
+    @Test
+    void a_reversal_another_currency_and_another_account_are_shown_and_never_counted() {
+        var order = awaiting();
+        var file =
+                statement()
+                        .credit(paying(order))
+                        .add(Kind.REVERSAL, "KRW", paying(order))
+                        .add(Kind.CREDIT, "USD", withText("Kim", 790, reference(order)))
+                        .account(OTHER_IBAN)
+                        .credit(withText("Kim", 5_000, reference(order)))
+                        .credit(withText("Aunt Mary", 50_000, "Happy birthday"))
+                        .inVersion("08");
+
+        var uploaded = upload(clerk, file);
+
+        assertThat(counts(uploaded)).isEqualTo("matched 1, notCounted 3, onOtherAccounts 1");
+        assertThat(uploaded.text("/otherAccounts/0")).isEqualTo(OTHER_IBAN);
+        var shown = listed("NOT_COUNTED");
+        assertThat(shown)
+                .extracting(it -> fields(it, "obstacle", "decimalAmount"))
+                .containsExactlyInAnyOrder(
+                        "REVERSAL -79000", "OTHER_CURRENCY 790.00", "OTHER_ACCOUNT 5000");
+        assertThat(confirm(clerk, shown, false)).containsOnly("NOT_COUNTED");
+        assign(clerk, shown.getFirst(), awaiting(), "PAYS").assertProblem(409, "TRANSFER_NOT_COUNTED");
+
+        assertThat(dismiss(clerk, shown)).containsOnly("DONE");
+        assertThat(fields(listed("MATCHED").getFirst(), "effect", "sure")).isEqualTo("REVERSED false");
+        assertThat(confirm(clerk, listed("MATCHED"), false)).containsExactly("NOT_ACCEPTED");
+        assertThat(received(order)).isEmpty();
+    }
+
+    @Test
+    void a_transfer_counts_once_the_settings_have_its_account() {
+        var file = statement().account(OTHER_IBAN).credit(paying(awaiting())).inVersion("02");
+        upload(clerk, file);
+
+        useAccount(OTHER_IBAN);
+        upload(clerk, file);
+
+        assertThat(listed("OPEN")).extracting(it -> fields(it, "effect")).containsExactly("PAYS");
+    }
+
+    @Test
+    void a_dismissed_transfer_stays_away_until_staff_open_it_again() {
+        var file = sheet("Interest;12");
+        upload(clerk, file);
+        var shown = listed("UNMATCHED");
+
+        assertThat(dismiss(clerk, shown)).containsExactly("DONE");
+        upload(clerk, file);
+        assertThat(listed("OPEN")).isEmpty();
+
+        clerk.delete(pathOf(shown.getFirst()) + "/dismissal").expect(200);
+        assertThat(listed("UNMATCHED")).hasSize(1);
+    }
+
+    @Test
+    void a_clerk_cannot_pay_an_own_order_with_a_file_even_through_a_colleague() {
+        var own = awaiting(clerk);
+        var colleague = shop.newStaff("SUPPORT");
+        var file = sheet(reference(own) + ";" + TOTAL, "Stranger;" + TOTAL);
+        upload(clerk, file);
+        upload(clerk, file);
+        var shown = listed("MATCHED");
+        var strangers = listed("UNMATCHED").getFirst();
+
+        assertThat(confirm(clerk, shown, true)).containsExactly("OWN_ORDER");
+        assertThat(dismiss(clerk, shown)).containsExactly("OWN_ORDER");
+        assign(clerk, strangers, own, "PAYS").assertProblem(403, "OWN_ORDER");
+        assertThat(confirm(colleague, shown, true)).containsExactly("OWN_UPLOAD");
+        assign(colleague, strangers, own, "OWN_UPLOAD").assertProblem(403, "OWN_UPLOAD");
+        assertThat(received(own)).isEmpty();
+
+        upload(colleague, file);
+        assertThat(confirm(colleague, shown, false)).containsExactly("DONE");
+    }
+
+    @Test
+    void a_file_with_one_unreadable_row_stores_nothing() {
+        var refused = upload(clerk, sheet("Kim;1000", "Lee;much"));
+        var future = "Date;Description;Amount\n%s;Kim;1".formatted(today.plusDays(30));
+
+        refused.assertProblem(400, "INVALID_REQUEST");
+        assertThat(fields(refused.body(), "fileFault", "fileRow")).isEqualTo("UNREADABLE_AMOUNT 3");
+        assertThat(upload(clerk, future.getBytes(UTF_8)).text("fileFault"))
+                .isEqualTo("UNREADABLE_DATE");
+        assertThat(listed("OPEN")).isEmpty();
+    }
+
+    @Test
+    void names_are_erased_with_their_account_and_rows_once_no_file_can_bring_them_back(
+            @Autowired Housekeeping housekeeping, @Autowired BankTransfers transfers) {
+        var order = awaiting(shop.customer);
+        var file = statement().credit(paying(order)).credit(withText("Lee", 5)).inVersion("02");
+        upload(clerk, file);
+        try (TestTopic<UserEvent> members = TestTopic.open(Topics.USER_EVENTS)) {
+            members.send(new CustomerLeft(shop.customer.id(), 3, TestClock.now()));
+        }
+
+        await().untilAsserted(() -> {
+            housekeeping.tidy(transfers);
+            assertThat(listed("OPEN"))
+                    .extracting(it -> fields(it, "payer", "remittance").strip())
+                    .containsExactlyInAnyOrder("", "Lee");
+        });
+        assertThat(counts(upload(clerk, file))).isEqualTo("known 2");
+
+        jdbc.sql(
+                        """
+                        update bank_transfer
+                        set booked_on = booked_on - 93, uploaded_at = uploaded_at - interval '93 days'
+                        """)
+                .update();
+        housekeeping.tidy(transfers);
+        var old = new ProwideStatement(IBAN, today.minusDays(93)).credit(withText("Lee", 5));
+        assertThat(counts(upload(clerk, old.inVersion("02")))).isEqualTo("tooOld 1");
+        assertThat(listed("OPEN")).isEmpty();
+    }
+
+    private void useAccount(String number) {
+        shop.admin
+                .put(
+                        "/api/settings/ways-to-pay",
+                        """
+                        {"basedOn":%d,"value":{"offered":[{"way":"TRANSFER","groupIds":[]}],
+                         "atPickupWithin":"PT72H","transferWithin":"PT48H",
+                         "account":{"bank":"Vine Bank","number":"%s","holder":"WineMall"}}}
+                        """
+                                .formatted(readModel.get().version(), number))
+                .expect(200);
+    }
+
+    private OrderId awaiting() {
+        return awaiting(shop.newCustomer());
+    }
+
+    /// Returns an order of [Shop#TOTAL] whose customer has chosen to pay by transfer.
+    private OrderId awaiting(Client customer) {
+        var lines = Shop.linesOf(Shop.LINES.toArray(OrderLine[]::new));
+        var order = customer.post("/api/orders", lines).expect(202).orderId();
+        shop.saga.send(Shop.completed(order, Shop.DISCOUNT, 0, Shop.WINDOW));
+        customer.awaitStatus(order, "NOTPAYED");
+        var choice =
+                "{\"way\":\"TRANSFER\",\"fulfilment\":{\"type\":\"PICKUP\",\"storeId\":%s}}"
+                        .formatted(customer.get("/api/stores").at("/0/id"));
+        var answer =
+                inBackground(() -> customer.put("/api/orders/" + order + "/way-to-pay", choice));
+        var command =
+                (ExtendHold)
+                        commands.await(it ->
+                                it instanceof ExtendHold extend && extend.orderId().equals(order));
+        replies.send(new HoldExtended(command.commandId(), order, command.until()));
+        answer.join().expect(200);
+        return order;
+    }
+
+    private ProwideStatement statement() {
+        return new ProwideStatement(IBAN, today);
+    }
+
+    /// @param rows each with a text and an amount
+    private byte[] sheet(String... rows) {
+        var file = new StringBuilder("Date;Libellé;Montant\n");
+        List.of(rows).forEach(row -> file.append(today).append(';').append(row).append('\n'));
+        return file.toString().getBytes(UTF_8);
+    }
+
+    private static String reference(OrderId order) {
+        return TransferReference.of(order).formatted();
+    }
+
+    private static Transfer paying(OrderId order) {
+        return withText("Kim", TOTAL, reference(order));
+    }
+
+    private static Answer upload(Client by, byte[] file) {
+        return by.with("Content-Type", "application/octet-stream")
+                .send("POST", "/api/bank-statements", file);
+    }
+
+    /// Returns the numbers of an upload that are not 0.
+    private static String counts(Answer uploaded) {
+        return uploaded.expect(200).body().properties().stream()
+                .filter(it -> it.getValue().isNumber() && it.getValue().asInt() > 0)
+                .map(it -> it.getKey() + " " + it.getValue())
+                .collect(Collectors.joining(", "));
+    }
+
+    private List<JsonNode> listed(String state) {
+        var page = shop.newStaff("ACCOUNTING").get("/api/bank-transfers?state=" + state);
+        return page.expect(200).at("/content").valueStream().toList();
+    }
+
+    private static String fields(JsonNode row, String... names) {
+        return List.of(names).stream()
+                .map(it -> row.path(it).asString(""))
+                .collect(Collectors.joining(" "));
+    }
+
+    private static String pathOf(JsonNode transfer) {
+        return "/api/bank-transfers/" + transfer.get("id").asString();
+    }
+
+    /// @param accepts whether staff accept the effect that the list has shown
+    private static List<String> confirm(Client by, List<JsonNode> transfers, boolean accepts) {
+        var chosen =
+                transfers.stream()
+                        .map(it ->
+                                "{\"id\":%s,\"orderId\":%s,\"accept\":%s}"
+                                        .formatted(
+                                                it.get("id"),
+                                                it.get("orderId"),
+                                                accepts ? it.get("effect") : null))
+                        .toList();
+        return by.post("/api/bank-transfers/confirmations", "{\"transfers\":" + chosen + "}")
+                .expect(200)
+                .values("result");
+    }
+
+    private static Answer assign(Client by, JsonNode transfer, OrderId order, String accepted) {
+        return by.post(
+                pathOf(transfer) + "/assignment",
+                "{\"orderId\":\"%s\",\"accept\":\"%s\"}".formatted(order, accepted));
+    }
+
+    private static List<String> dismiss(Client by, List<JsonNode> transfers) {
+        var ids = transfers.stream().map(it -> it.get("id")).toList();
+        return by.post("/api/bank-transfers/dismissals", "{\"ids\":" + ids + "}")
+                .expect(200)
+                .values("result");
+    }
+
+    private List<Long> received(OrderId order) {
+        return jdbc.sql("select amount from money_entry where order_id = ? and withdrawn_at is null")
+                .param(order.value())
+                .query(Long.class)
+                .list();
+    }
+}

@@ -1,0 +1,191 @@
+package com.winemall.order.banktransfers;
+
+import static com.winemall.order.banktransfers.CamtFileTest.described;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import com.winemall.spreadsheets.ColumnChoice;
+import com.winemall.spreadsheets.ColumnMapping;
+import com.winemall.spreadsheets.SpreadsheetReader;
+import com.winemall.starter.web.ProblemException;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.util.Currency;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// The titles are those of real banks, and the rows are invented.
+class StatementSheetTest {
+
+    @Test
+    void sparkasse_has_pending_rows_reversals_and_the_account_in_a_column() {
+        var statement =
+                read(
+                        "DE",
+                        """
+                        Auftragskonto;Buchungstag;Valutadatum;Buchungstext;Verwendungszweck;Kundenreferenz (End-to-End);Beguenstigter/Zahlungspflichtiger;Kontonummer/IBAN;Betrag;Waehrung;Info
+                        532013000;05.01.27;04.01.27;GUTSCHR. UEBERWEISUNG;RF17 7F50 D1A6;NOTPROVIDED;Jürgen Groß;DE11;1.234,50;EUR;Umsatz gebucht
+                        532013000;06.01.27;06.01.27;GUTSCHR. UEBERWEISUNG;Wein;;Eva Lang;DE12;20,00;EUR;Umsatz vorgemerkt
+                        532013000;06.01.27;06.01.27;STORNO;RF17 7F50 D1A6;;Jürgen Groß;DE11;-1.234,50;EUR;Umsatz gebucht
+                        532013000;06.01.27;06.01.27;FOLGELASTSCHRIFT;Strom;;Stadtwerke;DE13;-89,90;EUR;Umsatz gebucht
+                        """);
+
+        assertThat(described(statement))
+                .containsExactly(
+                        "CREDIT 2027-01-05 123450 Jürgen Groß: RF17 7F50 D1A6",
+                        "REVERSAL 2027-01-06 -123450 Jürgen Groß: RF17 7F50 D1A6");
+        assertThat(statement.items().getFirst().account()).isEqualTo("532013000");
+        assertThat(statement.pending()).isOne();
+        assertThat(statement.debits()).isOne();
+    }
+
+    @Test
+    void dkb_names_the_account_above_the_titles_and_the_direction_in_a_column() {
+        var statement =
+                read(
+                        "DE",
+                        """
+                        "Girokonto";"DE89 3704 0044 0532 0130 00"
+                        "Kontostand vom 06.01.2027:";"3.000,00 €"
+                        "Buchungsdatum";"Wertstellung";"Status";"Zahlungspflichtige*r";"Zahlungsempfänger*in";"Verwendungszweck";"Umsatztyp";"IBAN";"Betrag (€)"
+                        "05.01.27";"05.01.27";"Gebucht";"Eva Lang";"Weinhaus";"Wein";"Eingang";"DE12";"850"
+                        "05.01.27";"05.01.27";"Gebucht";"Weinhaus";"Post";"Porto";"Ausgang";"DE13";"4,00"
+                        """);
+
+        assertThat(described(statement)).containsExactly("CREDIT 2027-01-05 85000 Eva Lang: Wein");
+        assertThat(statement.items().getFirst().account()).isEqualTo("DE89370400440532013000");
+    }
+
+    @Test
+    void french_banks_have_the_payer_inside_a_text_of_several_lines() {
+        var agricole =
+                """
+                Téléchargement du 06/01/2027;
+                Date;Libellé;Débit euros;Crédit euros;
+                05/01/2027;"VIREMENT EN VOTRE FAVEUR
+                MME DURAND RF17 7F
+                50 D1A6";;1\u202F234,56;
+                05/01/2027;PRLV EDF;86,40;;
+                """;
+        var generale =
+                """
+                Date de l'opération;Libellé;Détail de l'écriture;Montant de l'opération;Devise
+                05/01/2027;VIR RECU 01;VIR RECU 01 DE: M PETIT MOTIF: VIN;+25,00;EUR
+                """;
+        var epargne =
+                """
+                Date de comptabilisation;Libelle simplifie;Libelle operation;Reference;Informations complementaires;Type operation;Debit;Credit;Date operation
+                05/01/2027;PETIT;VIR SEPA M PETIT;2605;7F50 D1A6;Virement recu;;+41,17;04/01/2027
+                """;
+
+        assertThat(described(read("FR", agricole)))
+                .containsExactly(
+                        "CREDIT 2027-01-05 123456 : VIREMENT EN VOTRE FAVEUR MME DURAND RF17 7F 50 D1A6");
+        assertThat(described(read("FR", generale)))
+                .containsExactly("CREDIT 2027-01-05 2500 : VIR RECU 01 DE: M PETIT MOTIF: VIN");
+        assertThat(described(read("FR", epargne)))
+                .containsExactly("CREDIT 2027-01-05 4117 : VIR SEPA M PETIT 7F50 D1A6");
+    }
+
+    @Test
+    void korean_banks_have_times_zeros_for_debits_and_a_row_of_totals() {
+        var kookmin =
+                read(
+                        "KR",
+                        """
+                        계좌번호 : 123456-01-123456
+                        거래일시\t적요\t보낸분/받는분\t송금메모\t출금액(원)\t입금액(원)\t잔액(원)\t거래점\t구분
+                        2027.01.05 08:33:28\t전자금융\t김서연7F50D1A6\t\t0\t39,000\t139,000\t본점\t
+                        2027.01.05 09:00:00\t자동이체\t한국전력\t\t50,000\t0\t89,000\t본점\t
+                        합계\t\t\t\t50,000\t39,000
+                        """);
+        var nonghyup =
+                """
+                순번,거래일자,시간,찾으신금액,맡기신금액,남은금액,거래내용,기록사항,거래점
+                1,20270105,14:09:00,,"79,000원","179,000",타행이체,이도윤,본점
+                """;
+        var post =
+                """
+                거래일자,거래시간,거래금액(원),구분,거래내용,적요,상대은행,계좌번호
+                2027.01.05,10:11:12,"39,000",입금,타행이체,박지우,국민,111
+                2027.01.05,11:11:12,"9,000",출금,이체,한국전력,국민,222
+                """;
+
+        assertThat(described(read("KR", post))).containsExactly("CREDIT 2027-01-05 39000 : 박지우");
+        assertThat(described(kookmin)).containsExactly("CREDIT 2027-01-05 39000 김서연7F50D1A6: 전자금융");
+        assertThat(kookmin.items().getFirst().line().bookedAt()).isEqualTo(LocalTime.of(8, 33));
+        assertThat(kookmin.items().getFirst().account()).isEqualTo("123456-01-123456");
+        assertThat(described(read("KR", nonghyup)))
+                .containsExactly("CREDIT 2027-01-05 79000 이도윤: 타행이체");
+    }
+
+    @Test
+    void a_currency_is_taken_from_its_column_its_cell_or_the_title() {
+        var files =
+                new String[] {
+                    "Date;Description;Amount;Currency\n2027-01-05;a;5;usd",
+                    "Date;Description;Amount\n2027-01-05;a;$5.00",
+                    "Date;Description;Amount (USD)\n2027-01-05;a;5"
+                };
+
+        assertThat(files)
+                .extracting(it -> read("FR", it).items().getFirst().line().currency().toString())
+                .containsOnly("USD");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    05/01/2027;a;12,34,5 | UNREADABLE_AMOUNT
+                    05/01/2027;a;0.500   | UNREADABLE_AMOUNT
+                    05/01/2027;a;five    | UNREADABLE_AMOUNT
+                    05/13/2027;a;5       | UNREADABLE_DATE
+                    46392;a;5            | UNREADABLE_DATE
+                    """)
+    void one_unreadable_credit_refuses_the_file(String row, String fault) {
+        assertThatExceptionOfType(ProblemException.class)
+                .isThrownBy(() -> read("FR", "Date;Libellé;Montant\n05/01/2027;a;5\n" + row))
+                .satisfies(it ->
+                        assertThat(it.members())
+                                .containsEntry("fileFault", fault)
+                                .containsEntry("fileRow", 3));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            textBlock =
+                    """
+                    1,234.56   | EUR | 123456
+                    1.234      | EUR | 123400
+                    1'234.5    | CHF | 123450
+                    12,50 S    | EUR | -1250
+                    12,50-     | EUR | -1250
+                    (12.50)    | USD | -1250
+                    −12,50 EUR | EUR | -1250
+                    39000.00   | KRW | 39000
+                    1,234.500  | KWD | 1234500
+                    """)
+    void amounts_are_read_in_the_usual_forms(String cell, Currency currency, long units) {
+        assertThat(new SheetValues(currency, "DE").amount(cell, currency)).hasValue(units);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"FR, 05/01/27", "US, 1/5/2027", "KR, 27.01.05", "KR, 2027년 1월 5일", "KR, 2027. 1. 5."})
+    void the_country_decides_which_part_is_the_day(String country, String cell) {
+        assertThat(new SheetValues(Currency.getInstance("EUR"), country).date(cell))
+                .contains(LocalDate.of(2027, 1, 5));
+    }
+
+    private static BankStatement read(String country, String file) {
+        var rows = SpreadsheetReader.read(file.getBytes(UTF_8));
+        var mapped = ColumnMapping.read(StatementSheet.LAYOUT, rows, ColumnChoice.NONE);
+        var currency = Currency.getInstance(country.equals("KR") ? "KRW" : "EUR");
+        return new StatementSheet(mapped, rows, currency, country).read();
+    }
+}

@@ -1,0 +1,93 @@
+import { useState } from "preact/hooks";
+import type { Api } from "../../common/api";
+import { apiPath } from "../../common/apiPath";
+import { call } from "../../common/session";
+import { useLoaded } from "../../common/useLoaded";
+import { Board } from "../Board";
+import { FileImport, type ChosenFile } from "../FileImport";
+import { clearOutcome } from "../Outcome";
+import { Section } from "../Section";
+import { mayCall } from "../staff";
+import { text } from "../text";
+import { DecidedTransfers, MatchedTransfers, OtherTransfers } from "./TransferLists";
+
+const words = text.bank;
+
+/** The open lists are not polled, so that no row moves while staff tick it. */
+const useTransfers = (state: "MATCHED" | "UNMATCHED" | "NOT_COUNTED") =>
+  useLoaded(apiPath("/api/bank-transfers", { state, size: 100 }));
+
+/** Staff upload the bank's statement, and record or dismiss each of its transfers. */
+export function BankStatementsPage() {
+  const matched = useTransfers("MATCHED");
+  const unmatched = useTransfers("UNMATCHED");
+  const notCounted = useTransfers("NOT_COUNTED");
+  const [changes, setChanges] = useState(0);
+  const reload = async () => {
+    await Promise.all([matched, unmatched, notCounted].map((it) => it.reload()));
+    setChanges((before) => before + 1);
+  };
+  return (
+    <Board title={text.areas.bankStatements}>
+      {mayCall("POST /api/bank-statements") && (
+        <Upload hasMatches={!!matched.data?.content.length} reload={reload} />
+      )}
+      <MatchedTransfers loaded={matched} reload={reload} />
+      <OtherTransfers of="UNMATCHED" loaded={unmatched} reload={reload} />
+      <OtherTransfers of="NOT_COUNTED" loaded={notCounted} reload={reload} />
+      <DecidedTransfers key={changes} reload={reload} />
+    </Board>
+  );
+}
+
+/** A statement in camt.053 has no columns. Banks also offer it as an archive of several days. */
+const isCamt = async (file: File) =>
+  /\.zip$/i.test(file.name) || (await file.slice(0, 2000).text()).includes(":camt.");
+
+function Upload({ hasMatches, reload }: { hasMatches: boolean; reload: () => Promise<void> }) {
+  const [uploaded, setUploaded] = useState<Api["UploadedStatement"]>();
+  const upload = async ({ body, headers }: Omit<ChosenFile, "query">, query = {}) => {
+    const answer = await call("POST", apiPath("/api/bank-statements", query), { body, headers });
+    await reload();
+    setUploaded(answer);
+  };
+  return (
+    <Section title={words.upload}>
+      <FileImport
+        columnsPath={(query) => apiPath("/api/bank-statements/columns", query)}
+        label={words.file}
+        hint={words.fileHint}
+        fields={words.fields}
+        button={words.match}
+        action={(file) => upload(file, file.query)}
+        withoutColumns={{ accept: ".xml,.zip,.053,.c53", applies: isCamt, action: upload }}
+        onChange={() => {
+          clearOutcome();
+          setUploaded(undefined);
+        }}
+        hasNextStep={hasMatches}
+      />
+      {uploaded && <Summary {...uploaded} />}
+    </Section>
+  );
+}
+
+function Summary(uploaded: Api["UploadedStatement"]) {
+  const { matched, unmatched, notCounted, otherAccounts, tooOld } = uploaded;
+  const { summary } = words;
+  const leftOut = (["known", "pending", "tooOld", "onOtherAccounts", "debits"] as const)
+    .filter((kind) => uploaded[kind] > 0)
+    .map((kind) => summary[kind]({ count: uploaded[kind] }));
+  const needsLook = otherAccounts.length > 0 || tooOld > 0;
+  return (
+    <p class={`notice ${needsLook ? "warning" : "success"}`} role="alert">
+      {[
+        summary.added({ count: matched + unmatched + notCounted }),
+        ...leftOut,
+        otherAccounts.length > 0 && summary.otherAccounts({ accounts: otherAccounts.join(", ") }),
+      ]
+        .filter(Boolean)
+        .join(" ")}
+    </p>
+  );
+}

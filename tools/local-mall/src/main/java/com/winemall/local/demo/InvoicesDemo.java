@@ -1,0 +1,316 @@
+package com.winemall.local.demo;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.winemall.local.client.Customer;
+import com.winemall.local.client.Customers;
+import com.winemall.local.client.MallClient;
+import com.winemall.local.client.Offers;
+import java.io.PrintWriter;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Currency;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/// 200 customers pay by transfer and get their invoices, and some are refunded. order-service is
+/// killed while it issues the documents.
+public final class InvoicesDemo extends Demo {
+
+    private static final int CUSTOMERS = 200;
+    private static final int BOTTLES_EACH = 2;
+    private static final int REFUNDS = 20;
+    private static final long GOODWILL = 5_000;
+    private static final int CRASH_AFTER_DOCUMENTS = 10;
+    private static final int PAGE_SIZE = 100;
+    private static final Duration ISSUING = Duration.ofMinutes(2);
+
+    private final Runnable crash;
+
+    /// Each run has a series of its own, whose numbers therefore have to begin with 1.
+    private final String prefix =
+            "D" + Long.toString(Instant.now().getEpochSecond(), 36).toUpperCase(Locale.ROOT) + "-";
+
+    private final Map<String, Transfer> transfersByOrder = new ConcurrentHashMap<>();
+    private String wine = "";
+    private long refunded;
+
+    /// @param crash kills order-service, and returns when it runs again
+    public InvoicesDemo(MallClient mall, String adminToken, Runnable crash, PrintWriter out) {
+        super(mall.patient(), adminToken, out);
+        this.crash = crash;
+    }
+
+    /// @return whether all checks hold
+    public boolean run() throws InterruptedException {
+        step("The merchant turns invoices on, and offers payment by transfer.");
+        wine = new Offers(mall, admin).wine("Invoiced Cuvée", CUSTOMERS * BOTTLES_EACH);
+        var usual = get("/api/settings").get("settings");
+        var methods = withTransfer(usual.get("waysToPay"));
+        try {
+            saveSettings("ways-to-pay", methods);
+            saveSettings("invoices", withInvoices(usual.get("invoices")));
+            customersOrder();
+            uploadTwice(
+                    statement(
+                            methods.at("/account/number").asString(),
+                            Currency.getInstance(usual.at("/region/currency").asString())));
+            confirm();
+            killWhileIssuing();
+            refund();
+            countEverything();
+        } finally {
+            saveSettings("invoices", usual.get("invoices"));
+            saveSettings("ways-to-pay", usual.get("waysToPay"));
+        }
+        return finish();
+    }
+
+    private static JsonNode withTransfer(JsonNode methods) {
+        var changed = (ObjectNode) methods.deepCopy();
+        var offered = changed.putArray("offered");
+        for (var way : List.of("PROVIDER", "TRANSFER")) {
+            offered.addObject().put("way", way).putArray("groupIds");
+        }
+        if (!changed.hasNonNull("account")) {
+            changed.putObject("account")
+                    .put("bank", "Example Bank")
+                    .put("number", "000-000-000000")
+                    .put("holder", "WineMall");
+        }
+        return changed;
+    }
+
+    private JsonNode withInvoices(JsonNode invoicing) {
+        var changed = (ObjectNode) invoicing.deepCopy();
+        return changed.put("enabled", true)
+                .put("prefix", prefix)
+                .put("vatNumber", invoicing.path("vatNumber").asString("000-00-00000"));
+    }
+
+    private void customersOrder() {
+        step("%d customers order %d bottles each, and choose a transfer.", CUSTOMERS, BOTTLES_EACH);
+        var store = get("/api/stores").get(0).get("id").asString();
+        start(
+                        Customers.make(CUSTOMERS, admin).stream()
+                                .<Runnable>map(it -> () -> order(it, store))
+                                .toList())
+                .join();
+    }
+
+    private void order(Customer customer, String store) {
+        var token = customer.accessToken();
+        var body =
+                Map.of(
+                        "lines",
+                        List.of(Map.of("productId", wine, "quantity", BOTTLES_EACH)),
+                        "fulfilment",
+                        Map.of("type", "PICKUP", "storeId", store));
+        var headers = Map.of("Idempotency-Key", wine, "Prefer", "wait=10");
+        var id =
+                persist(() -> mall.post("/api/orders", token, body, headers))
+                        .expect(202)
+                        .body()
+                        .get("id")
+                        .asString();
+        var path = "/api/orders/" + id;
+        persist(() -> mall.get(path, token), it -> !statusOf(it).equals("PENDING"));
+        var order =
+                persist(() -> mall.put(path + "/way-to-pay", token, Map.of("way", "TRANSFER")))
+                        .expect(200)
+                        .body();
+        var reference = get(path + "/ways-to-pay", token).get("reference").asString();
+        transfersByOrder.put(
+                id, new Transfer(customer.name(), order.get("total").asLong(), reference));
+    }
+
+    /// Writes the statement in camt.053, as the merchant's bank would.
+    private byte[] statement(String account, Currency currency) {
+        var today = LocalDate.now(ZoneOffset.UTC);
+        var entries =
+                transfersByOrder.values().stream()
+                        .map(it -> it.entry(today, currency))
+                        .collect(Collectors.joining());
+        return """
+                <?xml version="1.0" encoding="UTF-8"?>
+                <Document xmlns="urn:iso:std:iso:20022:tech:xsd:camt.053.001.08"><BkToCstmrStmt><Stmt>
+                <Id>%s</Id><Acct><Id><Othr><Id>%s</Id></Othr></Id></Acct>
+                %s</Stmt></BkToCstmrStmt></Document>
+                """
+                .formatted(prefix, account, entries)
+                .getBytes(UTF_8);
+    }
+
+    private void uploadTwice(byte[] statement) {
+        step("Staff upload the bank statement, and then upload it again.");
+        var first = upload(statement);
+        var second = upload(statement);
+        check("transfers that the first upload matched", CUSTOMERS, first.get("matched").asLong());
+        check("transfers that the second upload knew", CUSTOMERS, second.get("known").asLong());
+    }
+
+    private JsonNode upload(byte[] statement) {
+        return mall.upload("/api/bank-statements", admin, "application/octet-stream", statement)
+                .expect(200)
+                .body();
+    }
+
+    private void confirm() {
+        step("Two clerks confirm all matches at the same time.");
+        var bodies =
+                all("/api/bank-transfers?state=MATCHED&")
+                        .filter(it -> transfersByOrder.containsKey(it.get("orderId").asString()))
+                        .map(it -> Map.of("id", it.get("id"), "orderId", it.get("orderId")))
+                        .gather(Gatherers.windowFixed(PAGE_SIZE))
+                        .map(it -> Map.of("transfers", it))
+                        .toList();
+        Runnable clerk =
+                () ->
+                        bodies.forEach(body ->
+                                persist(() -> mall.post("/api/bank-transfers/confirmations", admin, body))
+                                        .expect(200));
+        start(List.of(clerk, clerk)).join();
+    }
+
+    private void killWhileIssuing() throws InterruptedException {
+        step("The shop issues the invoices at a quiet moment, and order-service is killed.");
+        await("the first invoices are issued", ISSUING, () -> issued() >= CRASH_AFTER_DOCUMENTS);
+        long before = issued();
+        crash.run();
+        out.printf("  killed after %d of %d invoices%n", before, CUSTOMERS);
+        check("killed in the middle", before > 0 && before < CUSTOMERS);
+    }
+
+    /// A refund enters the books, and gets its credit note, when staff have paid it.
+    private void refund() {
+        step("%d customers get a bottle or a part of the price back.", REFUNDS);
+        var orders = List.copyOf(transfersByOrder.keySet());
+        for (int i = 0; i < REFUNDS; i++) {
+            var path = "/api/orders/" + orders.get(i);
+            var body =
+                    i % 2 == 0
+                            ? Map.of("reason", "Torn label", "restock", false, "amount", GOODWILL)
+                            : Map.of(
+                                    "reason",
+                                    "One bottle too many",
+                                    "restock",
+                                    true,
+                                    "lines",
+                                    List.of(Map.of("productId", wine, "quantity", 1)));
+            var key = Map.of("Idempotency-Key", "refund-" + orders.get(i));
+            persist(() -> mall.get(path, admin), it -> statusOf(it).equals("PREPARING"));
+            var refund =
+                    persist(() -> mall.post(path + "/refunds", admin, body, key)).expect(201).body();
+            var settlement = "/api/payments/refunds/" + refund.get("id").asString() + "/settlement";
+            persist(() -> mall.post(settlement, admin, Map.of("settlement", "By transfer")))
+                    .expect(200);
+            refunded += refund.get("amount").asLong();
+        }
+    }
+
+    private void countEverything() throws InterruptedException {
+        await("all documents are issued", ISSUING, () -> issued() >= CUSTOMERS + REFUNDS);
+        var orders =
+                transfersByOrder.keySet().stream().map(it -> get("/api/orders/" + it)).toList();
+        var series = series();
+        var documents =
+                series.stream()
+                        .filter(it -> transfersByOrder.containsKey(it.get("orderId").asString()))
+                        .collect(Collectors.partitioningBy(InvoicesDemo::isInvoice));
+        var invoices = documents.getOrDefault(true, List.of());
+        var creditNotes = documents.getOrDefault(false, List.of());
+        var numbers = series.stream().map(InvoicesDemo::numberOf).sorted().toList();
+        long transferred = transfersByOrder.values().stream().mapToLong(Transfer::amount).sum();
+
+        check(
+                "paid orders with one entry of money",
+                CUSTOMERS,
+                orders.stream()
+                        .filter(it -> it.get("status").asString().equals("PREPARING"))
+                        .filter(it -> it.at("/directPayment/entries").size() == 1)
+                        .count());
+        check("invoices", CUSTOMERS, invoices.size());
+        check("credit notes", REFUNDS, creditNotes.size());
+        check("sum of the invoices, as transferred", transferred, total(invoices));
+        check("sum of the credit notes, as refunded", refunded, total(creditNotes));
+        check(
+                "the numbers run from 1 to %d without a gap".formatted(numbers.size()),
+                numbers.equals(IntStream.rangeClosed(1, numbers.size()).boxed().toList()));
+        check("orders that lack a document", 0, get("/api/invoices/status").get("failing").asLong());
+    }
+
+    /// Returns the newest number of this run's series.
+    private long issued() {
+        return persist(() -> mall.get("/api/invoices?size=1", admin))
+                .expect(200)
+                .body()
+                .get("content")
+                .valueStream()
+                .filter(this::isInSeries)
+                .mapToLong(InvoicesDemo::numberOf)
+                .sum();
+    }
+
+    private List<JsonNode> series() {
+        return all("/api/invoices?").filter(this::isInSeries).toList();
+    }
+
+    private boolean isInSeries(JsonNode document) {
+        return document.get("number").asString().contains(prefix);
+    }
+
+    private static boolean isInvoice(JsonNode document) {
+        return document.get("kind").asString().equals("INVOICE");
+    }
+
+    private static int numberOf(JsonNode document) {
+        var number = document.get("number").asString();
+        return Integer.parseInt(number.substring(number.lastIndexOf('-') + 1));
+    }
+
+    private static long total(List<JsonNode> documents) {
+        return documents.stream().mapToLong(it -> it.get("total").asLong()).sum();
+    }
+
+    /// Reads all pages of a list.
+    ///
+    /// @param path ends with `?` or `&`
+    private Stream<JsonNode> all(String path) {
+        List<JsonNode> rows = new ArrayList<>();
+        for (int page = 0; rows.size() == page * PAGE_SIZE; page++) {
+            content(path + "size=" + PAGE_SIZE + "&page=" + page).forEach(rows::add);
+        }
+        return rows.stream();
+    }
+
+    /// @param amount in minor units
+    private record Transfer(String payer, long amount, String reference) {
+
+        String entry(LocalDate day, Currency currency) {
+            return """
+                    <Ntry><Amt Ccy="%s">%s</Amt><CdtDbtInd>CRDT</CdtDbtInd><Sts><Cd>BOOK</Cd></Sts>
+                    <BookgDt><Dt>%s</Dt></BookgDt><NtryDtls><TxDtls>
+                    <RltdPties><Dbtr><Pty><Nm>%s</Nm></Pty></Dbtr></RltdPties>
+                    <RmtInf><Ustrd>%s</Ustrd></RmtInf></TxDtls></NtryDtls></Ntry>
+                    """
+                    .formatted(
+                            currency,
+                            BigDecimal.valueOf(amount, currency.getDefaultFractionDigits()),
+                            day,
+                            payer,
+                            reference);
+        }
+    }
+}
