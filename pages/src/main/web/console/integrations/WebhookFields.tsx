@@ -6,7 +6,15 @@ import { text } from "../text";
 
 export type Webhook = Api["WebhookEndpoint"];
 
-const TOPICS = ["ORDERS", "PAYMENTS", "REFUNDS", "INVOICES", "STOCK", "SALES", "CUSTOMERS"] as const;
+const TOPICS = [
+  "ORDERS",
+  "PAYMENTS",
+  "REFUNDS",
+  "INVOICES",
+  "STOCK",
+  "SALES",
+  "CUSTOMERS",
+] as const;
 
 const words = text.webhooks;
 
