@@ -37,12 +37,13 @@ record BankTransfer(
 
     /// Returns whether this is a reversal that may have taken the credit back.
     boolean mayReverse(BankTransfer credit) {
+        boolean bothNameOrders = !orderNumbers.isEmpty() && !credit.orderNumbers.isEmpty();
         return obstacle == Obstacle.REVERSAL
                 && line.amount() == -credit.line.amount()
                 && !line.bookedOn().isBefore(credit.line.bookedOn())
-                && (orderNumbers.isEmpty() || credit.orderNumbers.isEmpty()
-                        ? Name.of(credit.line.payer()).standsIn(Name.of(line.allText()))
-                        : orderNumbers.equals(credit.orderNumbers));
+                && (bothNameOrders
+                        ? orderNumbers.equals(credit.orderNumbers)
+                        : Name.of(credit.line.payer()).standsIn(Name.of(line.allText())));
     }
 
     BankTransfer recorded(Order order, MatchedBy matchedBy, Decision by) {

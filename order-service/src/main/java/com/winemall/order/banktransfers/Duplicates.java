@@ -90,9 +90,10 @@ final class Duplicates {
             if (hasSameText(other)) {
                 return true;
             }
-            return transfer.orderNumbers().isEmpty() || other.transfer.orderNumbers().isEmpty()
-                    ? payer.standsIn(other.text) || other.payer.standsIn(text)
-                    : transfer.orderNumbers().equals(other.transfer.orderNumbers());
+            if (transfer.orderNumbers().isEmpty() || other.transfer.orderNumbers().isEmpty()) {
+                return payer.standsIn(other.text) || other.payer.standsIn(text);
+            }
+            return transfer.orderNumbers().equals(other.transfer.orderNumbers());
         }
 
         private boolean hasSameText(Compared other) {
