@@ -60,7 +60,7 @@ class VatPagesIT extends ConsoleTest {
     @Test
     void a_customer_reads_the_rate_of_the_destination_or_that_duties_may_be_due() {
         var wine = merchant.addWine(2, Map.of("price", 100_000));
-        var customer = shop.newShopper();
+        var customer = shop.newShopper("Kim", "en");
         var order = customer.order(wine, 1, Map.of("fulfilment", to("DK"))).awaitStatus("NOTPAYED");
         logIn(customer.login());
 
