@@ -1308,7 +1308,7 @@ paths:
   /api/bank-statements:
     post:
       description: |-
-        The body is a statement in camt.053, a ZIP archive of such statements, or a spreadsheet with the fields `date`, `amount` and `remittance`, and the optional `time`, `currency`, `payer`, `moreRemittance`, `type` and `account`. It may have 5,000 credits.
+        The body is a statement in camt.053, a ZIP archive of such statements, or a spreadsheet with the fields `date`, `amount` and `remittance`, and the optional `time`, `debit`, `currency`, `payer`, `moreRemittance`, `type` and `account`. It may have 5,000 credits.
 
         The call records no money. It stores the new credits and reversals, which `GET /api/bank-transfers` then lists, and answers with the numbers of the rows. A transfer that an earlier file had counts as `known`, even if that file had another format. Debits, pending credits and credits that are older than 90 days are not stored. Neither are the credits of another account that name no order.
 

@@ -54,8 +54,8 @@ class BankStatementController {
                     """
                     The body is a statement in camt.053, a ZIP archive of such statements, or a
                     spreadsheet with the fields `date`, `amount` and `remittance`, and the optional
-                    `time`, `currency`, `payer`, `moreRemittance`, `type` and `account`. It may have
-                    5,000 credits.
+                    `time`, `debit`, `currency`, `payer`, `moreRemittance`, `type` and `account`. It
+                    may have 5,000 credits.
 
                     The call records no money. It stores the new credits and reversals, which
                     `GET /api/bank-transfers` then lists, and answers with the numbers of the rows.

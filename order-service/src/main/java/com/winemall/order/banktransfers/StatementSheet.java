@@ -25,6 +25,7 @@ final class StatementSheet {
     private static final String DATE = "date";
     private static final String TIME = "time";
     private static final String AMOUNT = "amount";
+    private static final String DEBIT_AMOUNT = "debit";
     private static final String CURRENCY = "currency";
     private static final String PAYER = "payer";
     private static final String REMITTANCE = "remittance";
@@ -54,6 +55,13 @@ final class StatementSheet {
                                     Credit, Credit amount, Paid in, Money in, Crédit euros, Haben, 입금액, 입금금액,
                                     맡기신금액, 입금, Betrag, Umsatz, Umsatz in EUR, Montant, Montant de l'opération,
                                     Montant opération, Bedrag, 거래금액, 금액\
+                                    """)),
+                    ImportField.optional(
+                            DEBIT_AMOUNT,
+                            titles(
+                                    """
+                                    Debit amount, Paid out, Money out, Débit euros, Soll, 출금액, 출금금액,
+                                    찾으신금액, 지급액, 지급금액, 출금\
                                     """)),
                     ImportField.optional(CURRENCY, titles("Währung, Waehrung, Devise, Munt, 통화")),
                     ImportField.optional(
@@ -175,11 +183,6 @@ final class StatementSheet {
     }
 
     private void add(MappedFile.Row row, BankStatement statement) {
-        var currency = currencyOf(row);
-        long written =
-                values.amount(row.get(AMOUNT), currency)
-                        .orElseThrow(() -> FileFault.UNREADABLE_AMOUNT.problemInRow(row.number()));
-        long amount = says(row, DEBIT) ? -Math.abs(written) : written;
         var remittance =
                 Stream.of(row.get(REMITTANCE), row.get(MORE_REMITTANCE))
                         .filter(it -> !it.toUpperCase(Locale.ROOT).equals("NOTPROVIDED"))
@@ -188,6 +191,10 @@ final class StatementSheet {
         boolean isReversal =
                 Stream.concat(row.all(TYPE).stream(), Stream.of(remittance))
                         .anyMatch(REVERSAL.asPredicate());
+        // Of the column of debits only reversals are read, so no other debit can refuse the file.
+        var column = isReversal && amountIn(row, AMOUNT) == 0 ? DEBIT_AMOUNT : AMOUNT;
+        long written = amountIn(row, column);
+        long amount = column.equals(DEBIT_AMOUNT) || says(row, DEBIT) ? -Math.abs(written) : written;
         if (amount == 0 || (amount < 0 && !isReversal)) {
             statement.skipDebit();
         } else if (isPending(row)) {
@@ -200,7 +207,7 @@ final class StatementSheet {
                                     dateOf(row),
                                     time.orElse(null),
                                     amount,
-                                    currency,
+                                    currencyOf(row, column),
                                     row.get(PAYER),
                                     remittance,
                                     null),
@@ -209,15 +216,20 @@ final class StatementSheet {
         }
     }
 
+    private long amountIn(MappedFile.Row row, String column) {
+        return values.amount(row.get(column), currencyOf(row, column))
+                .orElseThrow(() -> FileFault.UNREADABLE_AMOUNT.problemInRow(row.number()));
+    }
+
     private LocalDate dateOf(MappedFile.Row row) {
         return values.date(row.get(DATE))
                 .orElseThrow(() -> FileFault.UNREADABLE_DATE.problemInRow(row.number()));
     }
 
-    private Currency currencyOf(MappedFile.Row row) {
+    private Currency currencyOf(MappedFile.Row row, String column) {
         var name =
                 row.get(CURRENCY).isEmpty()
-                        ? SheetValues.currencyBeside(row.get(AMOUNT))
+                        ? SheetValues.currencyBeside(row.get(column))
                         : row.get(CURRENCY);
         return name.isEmpty()
                 ? usualCurrency

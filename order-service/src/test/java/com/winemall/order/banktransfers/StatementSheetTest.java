@@ -121,6 +121,31 @@ class StatementSheetTest {
                 .containsExactly("CREDIT 2027-01-05 79000 이도윤: 타행이체");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "FR, Débit euros, Crédit euros, 45, -4500",
+        "FR, Debit, Credit, -45, -4500",
+        "DE, Soll (EUR), Haben (EUR), 45, -4500",
+        "GB, Paid out, Paid in, 45, -4500",
+        "KR, 출금액(원), 입금액(원), 45000, -45000"
+    })
+    void a_reversal_is_read_from_the_column_of_debits(
+            String country, String debits, String credits, String cell, long amount) {
+        var statement =
+                read(
+                        country,
+                        """
+                        Date;Description;%s;%s
+                        2027-01-05;Reversal Kim;%s;
+                        2027-01-05;Rent;see invoice;0
+                        """
+                                .formatted(debits, credits, cell));
+
+        assertThat(described(statement))
+                .containsExactly("REVERSAL 2027-01-05 " + amount + " : Reversal Kim");
+        assertThat(statement.debits()).isOne();
+    }
+
     @Test
     void a_currency_is_taken_from_its_column_its_cell_or_the_title() {
         var files =
