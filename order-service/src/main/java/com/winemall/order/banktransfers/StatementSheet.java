@@ -112,10 +112,14 @@ final class StatementSheet {
             Pattern.compile(
                     "(?iu)(umsatz )?vorgemerkt|offen|pending|en attente|en cours|à venir"
                             + "|declined|failed|reverted");
+
+    /// A Korean word may end a compound, as in `입금취소`, but must not begin a name such as `정정희`.
     private static final Pattern REVERSAL =
             Pattern.compile(
                     "(?iu)(?<!\\p{L})(storno|stornierung|r(ü|ue)ck(buchung|(ü|ue)berweisung|ruf)|retoure?"
-                            + "|annul(ation)?|rejet|reversal|reversed|returned)(?!\\p{L})|취소|정정");
+                            + "|annul(ation)?|rejet|reversal|reversed|returned)(?!\\p{L})"
+                            + "|(취소|정정)(입금|출금|거래|이체|처리)?(?!\\p{IsHangul})");
+
     private static final Pattern IBAN = Pattern.compile("[A-Z]{2}\\d{2}( ?[A-Z0-9]){11,30}");
 
     /// A number whose digits are partly hidden by asterisks does not match.

@@ -146,6 +146,14 @@ class StatementSheetTest {
         assertThat(statement.debits()).isOne();
     }
 
+    @ParameterizedTest
+    @CsvSource({"정정희, CREDIT", "정정희7F50D1A6, CREDIT", "정정, REVERSAL", "입금취소, REVERSAL", "취소거래 김서연, REVERSAL"})
+    void a_korean_name_is_not_taken_for_a_reversal(String text, BankStatement.Kind kind) {
+        var statement = read("KR", "거래일자;적요;입금액\n2027.01.05;" + text + ";39000");
+
+        assertThat(statement.items()).extracting(BankStatement.Item::kind).containsExactly(kind);
+    }
+
     @Test
     void a_currency_is_taken_from_its_column_its_cell_or_the_title() {
         var files =
