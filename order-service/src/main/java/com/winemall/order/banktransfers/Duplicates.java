@@ -87,6 +87,11 @@ final class Duplicates {
                     || differ(mine.bookedAt(), theirs.bookedAt())) {
                 return false;
             }
+            // A transfer to another account keeps its match when a later file frees it. A forged one
+            // must not borrow a colleague's upload from a real transfer of the same payer.
+            if (isOnOtherAccount() || other.isOnOtherAccount()) {
+                return transfer.orderNumbers().equals(other.transfer.orderNumbers());
+            }
             if (hasSameText(other)) {
                 return true;
             }
@@ -94,6 +99,10 @@ final class Duplicates {
                 return payer.standsIn(other.text) || other.payer.standsIn(text);
             }
             return transfer.orderNumbers().equals(other.transfer.orderNumbers());
+        }
+
+        private boolean isOnOtherAccount() {
+            return transfer.obstacle() == BankTransfer.Obstacle.OTHER_ACCOUNT;
         }
 
         private boolean hasSameText(Compared other) {

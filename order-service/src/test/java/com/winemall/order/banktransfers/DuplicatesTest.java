@@ -57,6 +57,16 @@ class DuplicatesTest {
     }
 
     @Test
+    void a_transfer_to_another_account_is_recognised_only_by_its_order() {
+        var elsewhere = List.of(onOtherAccount(line("Eva Lang", "7F50 D1A6")));
+        var samePayer = List.of(line("Eva Lang", "vin"));
+
+        assertThat(newAmong(samePayer, elsewhere)).hasSize(1);
+        assertThat(newAmong(elsewhere, samePayer)).hasSize(1);
+        assertThat(newAmong(List.of(line("", "VIR 7F50 D1A6")), elsewhere)).isEmpty();
+    }
+
+    @Test
     void a_name_of_one_word_has_to_be_the_payers_whole_name() {
         assertThat(Name.of("김 서연").isThatOf(Name.of("김서연12"))).isTrue();
         assertThat(Name.of("Jean").isThatOf(Name.of("M JEAN DURAND"))).isFalse();
@@ -79,6 +89,19 @@ class DuplicatesTest {
 
     private static BankTransfer line(String payer, String text) {
         return transfer(payer, text, null, null);
+    }
+
+    private static BankTransfer onOtherAccount(BankTransfer it) {
+        return new BankTransfer(
+                it.id(),
+                it.line(),
+                it.textHash(),
+                it.orderNumbers(),
+                BankTransfer.Obstacle.OTHER_ACCOUNT,
+                it.match(),
+                it.customerId(),
+                it.upload(),
+                null);
     }
 
     private static BankTransfer marked(@Nullable String bankReference, @Nullable Integer hour) {
