@@ -64,17 +64,32 @@ record BankTransfer(
     ///
     /// @param isOnShopAccount whether that file names the account that the settings have now
     BankTransfer seenAgain(BankTransfer again, boolean isOnShopAccount) {
+        boolean isReplaced = saysLessThan(again);
+        var wording = isReplaced ? again.line : line;
         var marked =
                 new StatementLine(
                         line.bookedOn(),
                         line.bookedAt() == null ? again.line.bookedAt() : line.bookedAt(),
                         line.amount(),
                         line.currency(),
-                        line.payer(),
-                        line.remittance(),
+                        wording.payer(),
+                        wording.remittance(),
                         line.bankReference() == null
                                 ? again.line.bankReference()
                                 : line.bankReference());
+        if (isReplaced) {
+            // Only the later uploader vouches for the new text and its match.
+            return new BankTransfer(
+                    id,
+                    marked,
+                    again.textHash,
+                    again.orderNumbers,
+                    null,
+                    again.match,
+                    again.customerId,
+                    again.upload,
+                    null);
+        }
         boolean isFreed = obstacle == Obstacle.OTHER_ACCOUNT && isOnShopAccount;
         boolean isVouchedFor =
                 orderNumbers.equals(again.orderNumbers)
@@ -92,6 +107,17 @@ record BankTransfer(
                 decision);
     }
 
+    /// Returns whether this open transfer names no order, and the later line leads to one. A mere
+    /// proposal needs a new text, and never replaces another or brings a withdrawn one back.
+    private boolean saysLessThan(BankTransfer again) {
+        if (decision != null || obstacle != null || again.obstacle != null) {
+            return false;
+        }
+        boolean isFirstProposal =
+                customerId == null && again.match != null && !textHash.equals(again.textHash);
+        return orderNumbers.isEmpty() && (!again.orderNumbers.isEmpty() || isFirstProposal);
+    }
+
     private BankTransfer with(
             @Nullable Match nextMatch, @Nullable CustomerId customer, @Nullable Decision next) {
         return new BankTransfer(
@@ -100,7 +126,7 @@ record BankTransfer(
 
     record Match(OrderId orderId, MatchedBy by) {}
 
-    /// @param by the name of the member of staff who first uploaded the transfer
+    /// @param by the name of the member of staff who first uploaded the transfer with its text
     /// @param onlyBy that member, unless it is an administrator, or a colleague has since uploaded
     ///   the same transfer
     record Upload(String by, Instant at, @Nullable CustomerId onlyBy) {

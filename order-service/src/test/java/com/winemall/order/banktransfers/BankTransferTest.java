@@ -1,0 +1,76 @@
+package com.winemall.order.banktransfers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.OrderId;
+import com.winemall.order.banktransfers.BankTransfer.Decision;
+import com.winemall.order.banktransfers.BankTransfer.Match;
+import com.winemall.order.banktransfers.BankTransfer.MatchedBy;
+import com.winemall.order.banktransfers.BankTransfer.Upload;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Currency;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+class BankTransferTest {
+
+    private final BankTransfer bare = transfer("VIR SEPA", null);
+    private final BankTransfer proposed = transfer("vin", MatchedBy.NAME_AND_AMOUNT);
+    private final BankTransfer named = transfer("7F50 D1A6", MatchedBy.ORDER_NUMBER);
+
+    @Test
+    void an_open_transfer_takes_over_a_later_line_that_leads_to_an_order() {
+        assertTakesOver(bare, named);
+        assertTakesOver(bare, proposed);
+        assertTakesOver(proposed, named);
+    }
+
+    @Test
+    void a_later_line_that_says_no_more_changes_nothing() {
+        assertThat(named.seenAgain(bare, true)).isEqualTo(named);
+        assertThat(named.seenAgain(proposed, true)).isEqualTo(named);
+        assertThat(proposed.seenAgain(bare, true)).isEqualTo(proposed);
+    }
+
+    @Test
+    void a_later_line_does_not_undo_what_staff_have_decided() {
+        var dismissed = bare.dismissed(new Decision("Staff", Instant.EPOCH, null));
+        var proposedAgain = transfer("merci", MatchedBy.NAME_AND_AMOUNT);
+
+        assertThat(dismissed.seenAgain(named, true)).isEqualTo(dismissed);
+        assertThat(proposed.withdrawn().seenAgain(proposedAgain, true).match()).isNull();
+    }
+
+    private static void assertTakesOver(BankTransfer stored, BankTransfer later) {
+        var result = stored.seenAgain(later, true);
+
+        assertThat(result.id()).isEqualTo(stored.id());
+        assertThat(result).usingRecursiveComparison().ignoringFields("id").isEqualTo(later);
+    }
+
+    /// Each transfer has an order, a customer and an uploader of its own.
+    private static BankTransfer transfer(String text, @Nullable MatchedBy by) {
+        var line =
+                new StatementLine(
+                        LocalDate.of(2027, 1, 5),
+                        null,
+                        4_500,
+                        Currency.getInstance("EUR"),
+                        "Eva Lang",
+                        text,
+                        null);
+        return new BankTransfer(
+                UUID.randomUUID(),
+                line,
+                line.textHash(),
+                String.join(" ", OrderId.numbersIn(text)),
+                null,
+                by == null ? null : new Match(new OrderId(UUID.randomUUID()), by),
+                by == null ? null : new CustomerId(UUID.randomUUID()),
+                new Upload("Staff", Instant.EPOCH, new CustomerId(UUID.randomUUID())),
+                null);
+    }
+}
