@@ -38,7 +38,6 @@ export function MatchedTransfers({ loaded, reload }: Props) {
   const all = loaded.data?.content ?? [];
   const isTicked = (it: Transfer) => ticks[seen(it)] ?? it.sure;
   const ticked = all.filter(isTicked);
-  const duplicates = all.filter((it) => it.effect === "POSSIBLE_DUPLICATE" && !isTicked(it));
   const record = async () => {
     const transfers = ticked.map((it) => ({ id: it.id, orderId: it.orderId!, accept: it.effect! }));
     const answer = await call("POST", "/api/bank-transfers/confirmations", { body: { transfers } });
@@ -76,9 +75,6 @@ export function MatchedTransfers({ loaded, reload }: Props) {
           })}
         </button>
       )}
-      {duplicates.length > 1 && (
-        <DismissAll title={words.dismissDuplicates} of={duplicates} reload={reload} />
-      )}
       <Failure of={problem} />
     </List>
   );
@@ -93,9 +89,7 @@ export function OtherTransfers({
   if (!data?.content.length && !problem && !isAway) return null;
   return (
     <List title={words.lists[state]} detail={words.details[state]} {...list}>
-      {data && data.content.length > 1 && (
-        <DismissAll title={words.dismissAll} of={data.content} reload={list.reload} />
-      )}
+      {data && data.content.length > 1 && <DismissAll of={data.content} reload={list.reload} />}
     </List>
   );
 }
@@ -267,9 +261,9 @@ function Step({ label, take, reload }: Reload & { label: string; take: () => Pro
   );
 }
 
-const DismissAll = ({ title, of, reload }: Reload & { title: string; of: Transfer[] }) => (
+const DismissAll = ({ of, reload }: Reload & { of: Transfer[] }) => (
   <Action
-    title={title}
+    title={words.dismissAll}
     button={words.dismiss}
     action={async () => {
       const outcome = await dismiss(of);
