@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.core.NestedExceptionUtils;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
 
@@ -155,7 +156,11 @@ class InvoiceJob extends Worker {
                     .addKeyValue("orderId", task.orderId())
                     .setCause(e)
                     .log("document not issued; will be retried");
-            tasks.fail(task, Objects.requireNonNullElse(e.getMessage(), e.toString()), clock.instant());
+            var cause = NestedExceptionUtils.getMostSpecificCause(e);
+            tasks.fail(
+                    task,
+                    Objects.requireNonNullElse(cause.getMessage(), cause.toString()),
+                    clock.instant());
             return true;
         }
     }

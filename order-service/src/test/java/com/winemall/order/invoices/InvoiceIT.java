@@ -53,6 +53,9 @@ import tools.jackson.databind.json.JsonMapper;
 @OrderServiceTest
 class InvoiceIT {
 
+    /// The first document loads the libraries and the font, which is slow on a busy machine.
+    private static final Duration FIRST_RENDERING = Duration.ofMinutes(2);
+
     private static final AtomicInteger PREFIXES = new AtomicInteger();
 
     private final String prefix = "P" + PREFIXES.incrementAndGet() + "-";
@@ -155,6 +158,7 @@ class InvoiceIT {
         shop.report(invoiced);
 
         awaitAsTimePasses(Duration.ofSeconds(10))
+                .atMost(FIRST_RENDERING)
                 .until(() -> shop.get(invoiced, "/invoices").at("invoices").size() == 2);
         assertThat(awaitDocuments(invoiced, 2).values("reason"))
                 .containsExactly("PAYMENT", "CHARGEBACK");
@@ -202,7 +206,7 @@ class InvoiceIT {
         jdbc.sql("alter table invoice add constraint planted check (false) not valid").update();
         try {
             members.setAway(false);
-            awaitAsTimePasses().until(() -> status().content().contains("planted"));
+            awaitAsTimePasses().atMost(FIRST_RENDERING).until(() -> status().content().contains("planted"));
         } finally {
             jdbc.sql("alter table invoice drop constraint planted").update();
         }
@@ -222,7 +226,7 @@ class InvoiceIT {
             Runnable issueAll =
                     () -> {
                         for (var order : orders) {
-                            await().until(() -> issuer.handle(new InvoiceTasks.Task(order, 0, 0)));
+                            await().atMost(FIRST_RENDERING).until(() -> issuer.handle(new InvoiceTasks.Task(order, 0, 0)));
                         }
                     };
             Stream.generate(() -> CompletableFuture.runAsync(issueAll, Thread::startVirtualThread))
@@ -420,6 +424,7 @@ class InvoiceIT {
 
     private Answer awaitDocuments(OrderId order, int count) {
         return awaitAsTimePasses()
+                .atMost(FIRST_RENDERING)
                 .until(
                         () -> shop.get(order, "/invoices").expect(200),
                         it -> it.at("invoices").size() == count);

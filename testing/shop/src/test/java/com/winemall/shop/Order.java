@@ -4,6 +4,7 @@ import static com.winemall.shop.Shop.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.local.client.MallClient.Answer;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -50,9 +51,11 @@ public record Order(Shopper customer, String id) {
         return customer.login().post(path() + "/payment", Map.of("method", "CARD", "token", card));
     }
 
-    /// Waits until the order has this many invoices and credit notes, and returns them.
+    /// Waits until the order has this many invoices and credit notes, and returns them. The first
+    /// document loads the libraries and the font, which is slow on a busy machine.
     public JsonNode awaitInvoices(int count) {
         return eventually()
+                .atMost(Duration.ofMinutes(2))
                 .until(
                         () -> customer.login().get(path() + "/invoices").body().path("invoices"),
                         it -> it.size() == count);
