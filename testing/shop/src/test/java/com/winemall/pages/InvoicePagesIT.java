@@ -39,6 +39,8 @@ class InvoicePagesIT extends ShoppingTest {
         assertThat(heading("Test payment")).isVisible();
         button("Pay").click();
 
+        // Until then, the address has the provider's parameters after the order's id.
+        assertThat(heading("Paid. We are preparing your order")).isVisible();
         var number = shownOrder(customer).awaitInvoices(1).at("/0/number").asString();
         page.getByText("Invoices and billing address").click();
         assertThat(page.getByText("Billing address: Bistro du Port")).containsText("France, FR123");
