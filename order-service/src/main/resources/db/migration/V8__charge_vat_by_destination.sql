@@ -7,6 +7,7 @@ alter table customer_order
 
 alter table withdrawn_payment
     add column vat_percent numeric,
+    add column vat_zone    text,
     add column is_export   boolean not null default false;
 
 update withdrawn_payment set vat_percent = customer_order.vat_percent
@@ -28,6 +29,7 @@ create table destination_change (
     at          timestamptz not null,
     country     text,
     vat_percent numeric,
+    vat_zone    text,
     is_export   boolean     not null,
     is_rebooked boolean     not null -- the sale has moved to another rate or another country's VAT
 );

@@ -4,7 +4,6 @@ import com.winemall.contracts.Language;
 import com.winemall.order.backoffice.statement.AmountBreakdown;
 import com.winemall.order.backoffice.statement.Booking;
 import com.winemall.order.invoices.document.Invoice;
-import com.winemall.settings.DeliveryZone;
 import com.winemall.settings.Invoicing;
 import com.winemall.settings.Messages;
 import com.winemall.settings.ShopSettings;
@@ -172,7 +171,7 @@ public record InvoicedOrder(
                                     booking.vatPercent(),
                                     booking.isExport(),
                                     earlier == null || (isMain && reason != Invoice.Reason.BUYER_CHANGE)
-                                            ? taxingCountry(booking)
+                                            ? booking.taxingCountry(shop.region().country())
                                             : earlier.content().tax().country()),
                             closingText(language),
                             new Invoice.Letterhead(shop.look().name(), shop.look().accent()));
@@ -183,22 +182,6 @@ public record InvoicedOrder(
                                     : IssuedDocument.nameOf(booking),
                             followed == null ? order.buyerChangedAt() : followed.buyerChangedAt(),
                             content));
-        }
-
-        /// A parcel abroad has the seller's own VAT unless its zone has another.
-        private String taxingCountry(Booking booking) {
-            var to = booking.country();
-            var address = order.delivery().address();
-            var postalCode = address == null ? null : address.postalCode();
-            return to != null
-                            && (booking.isExport()
-                                    || shop.delivery()
-                                            .tariff()
-                                            .zoneAt(to, Objects.requireNonNullElse(postalCode, ""))
-                                            .map(DeliveryZone::vat)
-                                            .isPresent())
-                    ? to
-                    : shop.region().country();
         }
 
         private LocalDate dayOfMoney(Invoice.Reason reason, Booking booking) {

@@ -131,6 +131,7 @@ class VatIT {
         shop.refund(order, 3_000);
         shop.awaitRefunds(order, "REFUNDED");
         var before = bookingsOf(order);
+        assertThat(before).allMatch(Booking::hasZoneVat);
 
         shop.admin.put("/api/orders/" + order + "/address", "{%s}".formatted(in("CH"))).expect(200);
         assertThat(shop.get(order).text("/conditions/export")).isEqualTo("true");
@@ -158,6 +159,18 @@ class VatIT {
                     .isEqualTo(vat.number("/total/gross"));
         });
         assertThat(shop.brokenChecks()).noneMatch(it -> it.contains(order.toString()));
+    }
+
+    @Test
+    void a_parcel_abroad_at_the_shops_rate_is_reported_for_the_shops_country() throws IOException {
+        save(ZONES.replace("EXPORT", "SHOP_RATE")).expect(200);
+        var order = shop.pay(shop.accept(placedFor("LU"), 0, 3_000));
+        save(ZONES).expect(200);
+
+        assertThat(bookingsOf(order)).map(Booking::country).containsExactly("LU");
+        assertThat(sheet("/api/reports/vat", "By country and rate", 0))
+                .contains("KR")
+                .doesNotContain("LU");
     }
 
     @Test

@@ -48,6 +48,7 @@ class InvoicedOrderTest {
     private final List<IssuedDocument> issued = new ArrayList<>();
     private final AtomicInteger numbers = new AtomicInteger();
     private @Nullable String country;
+    private boolean hasZoneVat;
 
     @Test
     void a_payment_gets_an_invoice_and_a_refund_a_credit_note_that_names_it() {
@@ -137,18 +138,19 @@ class InvoicedOrderTest {
     }
 
     @Test
-    void a_parcel_abroad_names_foreign_vat_only_if_its_zone_has_a_rate_of_its_own() {
+    void a_parcel_abroad_names_foreign_vat_only_if_its_zone_had_a_rate_when_it_was_booked() {
         var rate = new ZoneVat(ZoneVat.Kind.OWN_RATE, new BigDecimal(20));
         var prices = shop.delivery().tariff().homeRate("KR").prices();
         var zones =
                 List.of(
-                        new DeliveryZone("Austria", List.of("AT"), List.of(), prices, null, rate),
-                        new DeliveryZone("Germany", List.of("DE"), List.of(), prices, null));
+                        new DeliveryZone("Austria", List.of("AT"), List.of(), prices, null),
+                        new DeliveryZone("Germany", List.of("DE"), List.of(), prices, null, rate));
         shop = shop.with(SectionBuilder.from(shop.delivery()).set("zones", zones).build());
         country = "DE";
         book(Kind.PAYMENT, ON, 3);
         book(Kind.REVERSAL, ON, -3);
         country = "AT";
+        hasZoneVat = true;
         book(Kind.REBOOKING, ON, 3);
 
         issue();
@@ -172,6 +174,7 @@ class InvoicedOrderTest {
                         PaymentMethod.PROVIDER,
                         country,
                         new BigDecimal(20),
+                        hasZoneVat,
                         false,
                         List.of(new Booking.Line(BAROLO, units, 1_200L * units, 200L * units))));
     }

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// What a return of VAT and a declaration of excise duty need. Money counts on the day that it
 /// moved, as in the statement, and wine on the day that it was shipped. The lists are sorted by the
 /// code of the country. A pick-up, and an order without an address, count for the shop's country.
+/// So does the money of a parcel abroad that has the shop's own rate.
 ///
 /// @param total of all `rates`, which is also the statement's total
 /// @param wines the rows that `shipments` add up, for the workbook

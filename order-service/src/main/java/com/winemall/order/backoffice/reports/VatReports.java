@@ -18,7 +18,6 @@ import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import org.springframework.stereotype.Component;
 
@@ -77,7 +76,7 @@ class VatReports {
 
     private static VatAtRate rowOf(Booking booking, String home) {
         return new VatAtRate(
-                Objects.requireNonNullElse(booking.country(), home),
+                booking.taxingCountry(home),
                 booking.vatPercent(),
                 booking.isExport(),
                 new VatAmounts(booking.amount() - booking.vat(), booking.vat(), booking.amount()));

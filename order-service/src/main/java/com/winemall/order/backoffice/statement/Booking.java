@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// @param reference the provider's own id of the payment
 /// @param country that the order was going to at the time; null for pick-up, and without an address
 /// @param vatPercent null if the merchant had named no rate, and then the VAT is 0
+/// @param hasZoneVat whether the VAT is that of a delivery zone, and not the shop's own
 /// @param isExport whether the order is free of VAT because it is exported; its rate is then 0
 /// @param lines the difference between what the shop had kept for each wine before, and after
 public record Booking(
@@ -29,6 +30,7 @@ public record Booking(
         PaymentMethod method,
         @Nullable String country,
         @Nullable BigDecimal vatPercent,
+        boolean hasZoneVat,
         boolean isExport,
         List<Line> lines) {
 
@@ -38,6 +40,12 @@ public record Booking(
 
     public long vat() {
         return lines.stream().mapToLong(Line::vat).sum();
+    }
+
+    /// Returns the country whose VAT is booked, or to which the order is exported. A parcel abroad
+    /// has the VAT of the shop's country unless its zone had another.
+    public String taxingCountry(String home) {
+        return hasZoneVat && country != null ? country : home;
     }
 
     public enum Kind {

@@ -79,6 +79,7 @@ public class MoneyMovements {
             """
             select number, at, null::text as kind, 0::bigint as amount, is_rebooked as rebooked,
                    jsonb_build_object('country', country, 'vatPercent', vat_percent,
+                                      'hasZoneVat', vat_zone is not null,
                                       'isExport', is_export) as former
             from destination_change
             where order_id = customer_order.id and paid_at = %s
@@ -90,7 +91,7 @@ public class MoneyMovements {
     private static final String PAID_ORDERS =
             """
             select customer_order.id, customer_id, sale_id, customer_order.status, lines,
-                   subtotal, discount, delivery_cost, kept_for_box, vat_percent, is_export,
+                   subtotal, discount, delivery_cost, kept_for_box, vat_percent, vat_zone, is_export,
                    captured_at, %s as paid,
                    case when way = 'PROVIDER' then reference end as reference, way,
                    coalesce(fulfilment -> 'address' ->> 'country', erased_country) as country,
@@ -115,7 +116,8 @@ public class MoneyMovements {
             union all
             select id, customer_id, sale_id, 'NOTPAYED', bill -> 'lines',
                    (bill ->> 'subtotal')::bigint, (bill ->> 'discount')::bigint,
-                   (bill ->> 'deliveryCost')::bigint, 0, withdrawn.vat_percent, withdrawn.is_export,
+                   (bill ->> 'deliveryCost')::bigint, 0,
+                   withdrawn.vat_percent, withdrawn.vat_zone, withdrawn.is_export,
                    paid_at, amount, null, way, country, null,
                    (select jsonb_agg(to_jsonb(entry) - 'number' order by number nulls last)
                     from (%s
@@ -251,6 +253,7 @@ public class MoneyMovements {
                 new PaidOrder.Destination(
                         row.getString("country"),
                         row.getBigDecimal("vat_percent"),
+                        row.getString("vat_zone") != null,
                         row.getBoolean("is_export")),
                 instantOrNull(row, "captured_at"),
                 row.getLong("paid"),

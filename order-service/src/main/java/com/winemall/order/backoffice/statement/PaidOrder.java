@@ -112,6 +112,7 @@ record PaidOrder(
                 method,
                 to.country(),
                 to.vatPercent(),
+                to.hasZoneVat(),
                 to.isExport(),
                 changed);
     }
@@ -133,7 +134,10 @@ record PaidOrder(
 
     /// Where the order goes, and the VAT of that place. The fields are those of a [Booking].
     record Destination(
-            @Nullable String country, @Nullable BigDecimal vatPercent, boolean isExport) {}
+            @Nullable String country,
+            @Nullable BigDecimal vatPercent,
+            boolean hasZoneVat,
+            boolean isExport) {}
 
     /// What has happened to the order after its payment.
     sealed interface Entry {

@@ -24,6 +24,7 @@ class DestinationChanges implements OrderBatchListener {
                             column("at", "timestamptz", DestinationChange::at),
                             column("country", "text", DestinationChange::formerCountry),
                             column("vat_percent", "numeric", it -> it.formerRate().percent()),
+                            column("vat_zone", "text", it -> it.formerRate().zone()),
                             column("is_export", "boolean", it -> it.formerRate().isExport()),
                             column("is_rebooked", "boolean", DestinationChange::isRebooked)));
 

@@ -31,6 +31,7 @@ class WithdrawnPayments implements OrderBatchListener {
                                     it -> JsonMapper.shared().writeValueAsString(it.bill())),
                             column("country", "text", WithdrawnPayment::country),
                             column("vat_percent", "numeric", it -> it.vat().percent()),
+                            column("vat_zone", "text", it -> it.vat().zone()),
                             column("is_export", "boolean", it -> it.vat().isExport())));
 
     private final JdbcClient jdbc;

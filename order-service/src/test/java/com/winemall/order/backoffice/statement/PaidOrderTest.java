@@ -27,7 +27,7 @@ class PaidOrderTest {
 
     private static final Instant AT = Instant.parse("2026-03-01T12:00:00Z");
 
-    private Destination destination = new Destination("KR", BigDecimal.TEN, false);
+    private Destination destination = new Destination("KR", BigDecimal.TEN, false, false);
     private boolean isEnded;
     private long keptForBox;
     private final List<Adjusted> adjustments = new ArrayList<>();
@@ -233,10 +233,10 @@ class PaidOrderTest {
         returned(Kind.REFUND, 300);
         var before = order(900, 0, a(2, 0)).bookings();
 
-        movedTo(new Destination("DE", BigDecimal.valueOf(20), false), true);
+        movedTo(new Destination("DE", BigDecimal.valueOf(20), true, false), true);
         reduced(300, bill(0, a(2, 0)), bill(0, a(1, 0)));
         returned(Kind.REFUND, 300);
-        movedTo(new Destination("JP", BigDecimal.ZERO, true), true);
+        movedTo(new Destination("JP", BigDecimal.ZERO, true, true), true);
         var after = order(900, 0, a(1, 0)).bookings();
 
         assertThat(after.subList(0, 2)).isEqualTo(before);
@@ -255,9 +255,9 @@ class PaidOrderTest {
 
     @Test
     void a_first_address_in_the_shops_country_is_only_in_the_later_bookings() {
-        destination = new Destination(null, BigDecimal.TEN, false);
+        destination = new Destination(null, BigDecimal.TEN, false, false);
 
-        movedTo(new Destination("KR", BigDecimal.TEN, false), false);
+        movedTo(new Destination("KR", BigDecimal.TEN, false, false), false);
         returned(Kind.REFUND, 300);
 
         assertThat(order(300, 0, a(1, 0)).bookings())

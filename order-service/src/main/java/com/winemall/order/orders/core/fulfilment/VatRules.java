@@ -21,9 +21,13 @@ record VatRules(Order order, OrderBatch batch) {
             order.setVatRate(rate);
         }
         var country = wanted.address() == null ? null : wanted.address().country();
-        if (!rate.taxesLike(former) || !Objects.equals(country, order.handover().country())) {
+        if (!isBookedAlike(rate, former) || !Objects.equals(country, order.handover().country())) {
             keepForBookings(former, rate, country);
         }
+    }
+
+    private static boolean isBookedAlike(VatRate one, VatRate other) {
+        return one.taxesLike(other) && one.comesFromZone() == other.comesFromZone();
     }
 
     /// As with the cost of delivery, an order keeps the rate that it has while its zone stays. All
@@ -54,10 +58,11 @@ record VatRules(Order order, OrderBatch batch) {
         }
         var formerCountry = order.handover().country();
         var home = batch.settings.law().country();
+        var to = requireNonNullElse(country, home);
+        // Abroad, the same rate is another country's VAT if it comes from a zone.
         boolean isTaxedAlike =
-                rate.taxesLike(former)
-                        && requireNonNullElse(country, home)
-                                .equals(requireNonNullElse(formerCountry, home));
+                to.equals(requireNonNullElse(formerCountry, home))
+                        && (to.equals(home) ? rate.taxesLike(former) : isBookedAlike(rate, former));
         batch.destinationChanges.add(
                 new DestinationChange(
                         order.id(),

@@ -24,7 +24,12 @@ public record VatRate(@Nullable String zone, @Nullable BigDecimal percent, boole
         };
     }
 
-    /// Returns whether both are booked alike, whichever zones they come from.
+    /// Returns whether this is the VAT of a zone, and not the shop's own.
+    public boolean comesFromZone() {
+        return zone != null;
+    }
+
+    /// Returns whether both have the same rate, whichever zones they come from.
     public boolean taxesLike(VatRate other) {
         if (percent == null || other.percent == null) {
             return percent == null && other.percent == null;

@@ -120,6 +120,19 @@ class VatRulesTest {
     }
 
     @Test
+    void the_same_rate_is_rebooked_if_it_becomes_the_vat_of_another_country() {
+        var it = unpaid(BERLIN).paid();
+        it.vat = new Vat(BigDecimal.valueOf(19));
+        it.fulfilment = sendingTo(zone("DE", null));
+
+        redirect(it, to("DE", "80331"));
+
+        assertThat(it.batch.destinationChanges())
+                .map(DestinationChange::isRebooked)
+                .containsExactly(true);
+    }
+
+    @Test
     void an_erased_address_leaves_its_country() {
         var it = unpaid(BERLIN).delivered();
 
