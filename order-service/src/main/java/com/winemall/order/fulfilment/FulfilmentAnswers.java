@@ -86,7 +86,7 @@ final class FulfilmentAnswers {
             case Outcome.CountryIsFixed _ ->
                     throw new ProblemException(
                             OrderProblem.COUNTRY_FIXED,
-                            "The order is paid. Ask the shop to send it to another country");
+                            "The order is paid. Ask the shop to send it to another country, or to a place with another VAT");
             case Outcome.ContentsNotChecked _ ->
                     throw new ProblemException(
                             OrderProblem.CONTENTS_CHANGED,

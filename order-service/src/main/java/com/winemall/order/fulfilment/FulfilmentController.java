@@ -131,7 +131,7 @@ class FulfilmentController {
                     - `FULFILMENT_MISSING` means that the customer has not chosen a fulfilment.
                       Staff can give such an order an address once it is paid.
                     - `COUNTRY_FIXED` is the answer if the customer changes the country of a paid
-                      order.
+                      order, or moves it to a place with another VAT.
                     - `DELIVERY_ZONE_FIXED` is the answer if the customer moves a paid order or its
                       box to a dearer zone, or if an unpaid order would change its zone, which
                       `PUT /api/orders/{id}/fulfilment` can do.

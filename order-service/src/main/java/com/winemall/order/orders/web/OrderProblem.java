@@ -60,7 +60,8 @@ public interface OrderProblem {
             new Problem("COUNTRY_NOT_SERVED", 409, "The shop does not send to this place");
     Problem DELIVERY_ZONE_FIXED =
             new Problem("DELIVERY_ZONE_FIXED", 409, "Delivery to this address has another price");
-    Problem COUNTRY_FIXED = new Problem("COUNTRY_FIXED", 409, "Only staff can change the country");
+    Problem COUNTRY_FIXED =
+            new Problem("COUNTRY_FIXED", 409, "Only staff can change the country or the VAT");
     Problem TRACKING_NUMBER_IN_USE =
             new Problem(
                     "TRACKING_NUMBER_IN_USE", 409, "The tracking number belongs to another parcel");

@@ -114,7 +114,7 @@ public record BoxRules(Order order, OrderBatch batch) {
             return new Outcome.Packed();
         }
         if (!byStaff
-                && others.stream().anyMatch(it -> rulesOf(it).changesCountryOfPaidOrder(wanted))) {
+                && others.stream().anyMatch(it -> rulesOf(it).changesTaxOfPaidOrder(wanted))) {
             return new Outcome.CountryIsFixed();
         }
         var outcome = rulesOf(order).changeAddress(wanted, byStaff);

@@ -98,7 +98,7 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
         if (order.handover().packedAt() != null) {
             return new Outcome.Packed();
         }
-        if (!byStaff && changesCountryOfPaidOrder(wanted)) {
+        if (!byStaff && changesTaxOfPaidOrder(wanted)) {
             return new Outcome.CountryIsFixed();
         }
         if (!settings().reaches(wanted) && !staysInPlaceGivenUp(wanted)) {
@@ -151,10 +151,13 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
     }
 
     /// Another country means other taxes, laws and costs than those of the order that was paid.
-    boolean changesCountryOfPaidOrder(Fulfilment wanted) {
+    /// Another VAT within a country also costs two bookings and two documents, which stay for ever.
+    boolean changesTaxOfPaidOrder(Fulfilment wanted) {
         boolean isPaid =
                 order.status() == OrderStatus.PAYING || order.status() == OrderStatus.PREPARING;
-        return isPaid && order.fulfilment() != null && !order.handover().goesToCountryOf(wanted);
+        return isPaid
+                && order.fulfilment() != null
+                && (!order.handover().goesToCountryOf(wanted) || vat().changesAt(wanted));
     }
 
     private VatRules vat() {
@@ -190,7 +193,7 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
 
         record Packed() implements Outcome {}
 
-        /// Only staff change the country of a paid order.
+        /// Only staff change the country or the VAT of a paid order.
         record CountryIsFixed() implements Outcome {}
 
         /// The address is in a zone for which the order was not priced.

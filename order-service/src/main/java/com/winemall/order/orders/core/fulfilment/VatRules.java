@@ -26,6 +26,11 @@ record VatRules(Order order, OrderBatch batch) {
         }
     }
 
+    /// Returns whether the order would have another VAT at this place.
+    boolean changesAt(Fulfilment wanted) {
+        return !isBookedAlike(rateAt(wanted), order.conditions().vat());
+    }
+
     private static boolean isBookedAlike(VatRate one, VatRate other) {
         return one.taxesLike(other) && one.comesFromZone() == other.comesFromZone();
     }

@@ -133,6 +133,24 @@ class VatRulesTest {
     }
 
     @Test
+    void only_staff_move_a_paid_order_to_another_vat_within_its_country() {
+        var it = unpaid(SEOUL).paid();
+        var prices = List.of(new DeliveryPrice(null, 3_000));
+        var island = new DeliveryZone("Jeju", List.of("KR"), List.of("63"), prices, null, EXPORT);
+        it.fulfilment = sendingTo(zone("KR", null), island);
+        var jeju = to("KR", "63122");
+
+        Outcome nearby = it.change(order -> order.box().changeAddress(to("KR", "04525"), false));
+        Outcome refused = it.change(order -> order.box().changeAddress(jeju, false));
+
+        assertThat(nearby).isInstanceOf(Outcome.Done.class);
+        assertThat(refused).isEqualTo(new Outcome.CountryIsFixed());
+        assertThat(it.order.conditions().vat()).isEqualTo(OF_SHOP);
+        redirect(it, jeju);
+        assertThat(it.order.conditions().vat().isExport()).isTrue();
+    }
+
+    @Test
     void an_erased_address_leaves_its_country() {
         var it = unpaid(BERLIN).delivered();
 
