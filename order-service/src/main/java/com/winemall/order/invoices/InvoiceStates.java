@@ -3,12 +3,14 @@ package com.winemall.order.invoices;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.backoffice.statement.Booking;
 import com.winemall.order.backoffice.statement.MoneyMovements;
+import com.winemall.order.orders.Orders;
 import com.winemall.settings.Invoicing;
 import com.winemall.settings.ShopSettings;
 import com.winemall.starter.settings.SettingsReadModel;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -20,16 +22,19 @@ class InvoiceStates {
     private final MoneyMovements movements;
     private final Invoices invoices;
     private final BillingAddresses addresses;
+    private final Orders orders;
     private final SettingsReadModel settings;
 
     InvoiceStates(
             MoneyMovements movements,
             Invoices invoices,
             BillingAddresses addresses,
+            Orders orders,
             SettingsReadModel settings) {
         this.movements = movements;
         this.invoices = invoices;
         this.addresses = addresses;
+        this.orders = orders;
         this.settings = settings;
     }
 
@@ -50,7 +55,17 @@ class InvoiceStates {
                 bookedSums(ids, invoicing).isEmpty()
                         ? List.<Booking>of()
                         : InvoicedOrder.invoicedAmong(movements.bookingsOf(ids), invoicing);
-        return new InvoiceState(bookings, issued, addresses.of(order).orElse(null));
+        return new InvoiceState(bookings, issued, addressOf(order).orElse(null));
+    }
+
+    /// An order that reinstates another has that one's billing address until it gets its own.
+    private Optional<BillingAddresses.Stored> addressOf(OrderId order) {
+        return addresses
+                .of(order)
+                .or(() ->
+                        orders.find(order)
+                                .map(it -> it.offline().reinstates())
+                                .flatMap(this::addressOf));
     }
 
     /// Returns the sum of the bookings of each order that was paid after invoices were first turned

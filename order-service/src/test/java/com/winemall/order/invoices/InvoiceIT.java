@@ -192,6 +192,34 @@ class InvoiceIT {
     }
 
     @Test
+    void a_reinstated_order_has_the_billing_address_of_the_lapsed_one(
+            @Autowired InvoiceIssuer issuer, @Autowired InvoiceJob job) {
+        turn(true);
+        var lapsed = shop.accepted();
+        putAddress(shop.customer, lapsed, "Bistro").expect(200);
+        job.stop();
+        try {
+            var order = shop.paid();
+            jdbc.sql("update customer_order set reinstates = ? where id = ?")
+                    .params(lapsed.value(), order.value())
+                    .update();
+
+            await().atMost(FIRST_RENDERING)
+                    .until(() -> issuer.handle(new InvoiceTasks.Task(order, 0, 0)));
+
+            var documents = shop.get(order, "/invoices");
+            assertThat(documents.values("buyer")).containsExactly("Bistro");
+            assertThat(documents.text("/billingAddress/company")).isEqualTo("Bistro");
+        } finally {
+            // The audits of other tests would find that the link is only planted.
+            jdbc.sql("update customer_order set reinstates = null where reinstates = ?")
+                    .param(lapsed.value())
+                    .update();
+            job.start();
+        }
+    }
+
+    @Test
     void a_failure_stops_no_parcel_is_shown_and_leaves_no_gap() {
         turn(true);
         members.setAway(true);
