@@ -34,14 +34,15 @@ class InvoiceRetention implements RetentionPolicyProvider {
                 RetentionPolicy.removedBy(this::eraseDocuments, Duration.ZERO).rarely());
     }
 
-    /// An address stays while an invoice may still have to copy it.
+    /// An address stays while an invoice may still have to copy it. The tasks of a trial do not
+    /// count, because those that are left when the shop goes live are never done.
     private int deleteAddresses(JdbcClient jdbc, Instant before, int max) {
         return jdbc.sql(
                         """
                         delete from billing_address where order_id = any(array(
                             select order_id from billing_address
                             where customer_id = any(:former::uuid[]) and changed_at < :before
-                              and order_id not in (select order_id from invoice_task)
+                              and order_id not in (select order_id from invoice_task where not test)
                             limit :max for update skip locked))
                         """)
                 .param("former", former(jdbc.sql("select distinct customer_id from billing_address")))

@@ -5,6 +5,7 @@ import static com.winemall.starter.database.jdbc.SqlTimes.instant;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.core.payments.PaymentMode;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -14,10 +15,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
 /// The orders that may lack a document, and the cursor in the changes of orders that finds them.
+///
+/// A trial and a live shop each have their own. While a shop goes live, an instance that is still in
+/// trial mode sees no live payments, and would take them for done.
 @Repository
 class InvoiceTasks {
 
@@ -26,37 +31,41 @@ class InvoiceTasks {
     private static final int ERROR_LENGTH_MAX = 300;
 
     private final JdbcClient jdbc;
+    private final Supplier<PaymentMode> mode;
 
-    InvoiceTasks(JdbcClient jdbc) {
+    InvoiceTasks(JdbcClient jdbc, Supplier<PaymentMode> mode) {
         this.jdbc = jdbc;
+        this.mode = mode;
     }
 
     /// Takes the lock under which changes are read and documents are issued.
     ///
     /// @return the number of the last change that was read; empty if another instance has the lock
     Optional<Long> lockCursor() {
-        return jdbc.sql("select change_number from invoice_cursor for update skip locked")
+        return inMode("select change_number from invoice_cursor where test = :test for update skip locked")
                 .query(Long.class)
                 .optional();
     }
 
     long cursor() {
-        return jdbc.sql("select change_number from invoice_cursor").query(Long.class).single();
+        return inMode("select change_number from invoice_cursor where test = :test")
+                .query(Long.class)
+                .single();
     }
 
     void moveCursor(long changeNumber) {
-        jdbc.sql("update invoice_cursor set change_number = :number")
+        inMode("update invoice_cursor set change_number = :number where test = :test")
                 .param("number", changeNumber)
                 .update();
     }
 
     /// An order whose attempt has failed is due again at once, because its change may be the cure.
     void add(Collection<OrderId> orders, Instant now) {
-        jdbc.sql(
+        inMode(
                         """
-                        insert into invoice_task (order_id, due_at)
-                        select id, :now from unnest(:ids::uuid[]) as id order by id
-                        on conflict (order_id) do update
+                        insert into invoice_task (order_id, test, due_at)
+                        select id, :test, :now from unnest(:ids::uuid[]) as id order by id
+                        on conflict (order_id, test) do update
                         set request = excluded.request,
                             due_at = least(invoice_task.due_at, excluded.due_at)
                         """)
@@ -66,10 +75,10 @@ class InvoiceTasks {
     }
 
     Optional<Task> next(Instant now) {
-        return jdbc.sql(
+        return inMode(
                         """
                         select order_id, request, failures from invoice_task
-                        where due_at <= :now
+                        where test = :test and due_at <= :now
                         order by due_at, order_id
                         limit 1
                         """)
@@ -81,7 +90,7 @@ class InvoiceTasks {
 
     /// The task stays if its order has changed again meanwhile.
     void finish(Task task) {
-        jdbc.sql("delete from invoice_task where order_id = :order and request = :request")
+        inMode("delete from invoice_task where order_id = :order and test = :test and request = :request")
                 .param("order", task.orderId().value())
                 .param("request", task.request())
                 .update();
@@ -90,11 +99,11 @@ class InvoiceTasks {
     /// The pause before the next attempt doubles with each failure.
     void fail(Task task, String error, Instant now) {
         var pause = RETRY_FIRST.multipliedBy(1L << Math.min(task.failures(), 10));
-        jdbc.sql(
+        inMode(
                         """
                         update invoice_task
                         set failures = failures + 1, error = left(:error, :length), due_at = :due
-                        where order_id = :order
+                        where order_id = :order and test = :test
                         """)
                 .param("order", task.orderId().value())
                 .param("error", error)
@@ -104,20 +113,22 @@ class InvoiceTasks {
     }
 
     Set<OrderId> orders() {
-        return jdbc.sql("select order_id from invoice_task").query((row, _) -> orderId(row)).set();
+        return inMode("select order_id from invoice_task where test = :test")
+                .query((row, _) -> orderId(row))
+                .set();
     }
 
     long countFailing() {
-        return jdbc.sql("select count(*) from invoice_task where failures > 0")
+        return inMode("select count(*) from invoice_task where test = :test and failures > 0")
                 .query(Long.class)
                 .single();
     }
 
     List<InvoiceFailure> failures(int max) {
-        return jdbc.sql(
+        return inMode(
                         """
                         select order_id, failures, error, due_at from invoice_task
-                        where failures > 0
+                        where test = :test and failures > 0
                         order by order_id
                         limit :max
                         """)
@@ -129,6 +140,10 @@ class InvoiceTasks {
                                 row.getString("error"),
                                 instant(row, "due_at")))
                 .list();
+    }
+
+    private JdbcClient.StatementSpec inMode(String sql) {
+        return jdbc.sql(sql).param("test", mode.get().test());
     }
 
     private static OrderId orderId(ResultSet row) throws SQLException {

@@ -411,6 +411,31 @@ class InvoiceIT {
     }
 
     @Test
+    void an_instance_that_is_still_in_trial_mode_leaves_the_work_of_the_live_shop(
+            @Autowired TrialSwitch trial, @Autowired InvoiceJob job) {
+        turn(true);
+        job.stop();
+        OrderId order;
+        try {
+            order = shop.paid();
+            tasks.add(List.of(order), TestClock.now());
+            long cursor = tasks.cursor();
+
+            trial.turn(true);
+            assertThat(tasks.orders()).doesNotContain(order);
+            tasks.moveCursor(changes.last());
+            trial.turn(false);
+
+            assertThat(tasks.cursor()).isEqualTo(cursor);
+            assertThat(tasks.orders()).contains(order);
+        } finally {
+            job.start();
+        }
+
+        assertThat(awaitDocuments(order, 1).values("number")).containsExactly(number(1));
+    }
+
+    @Test
     void invoices_need_a_tax_number_and_a_prefix_that_can_name_a_file() {
         settings.store(
                 """
