@@ -3906,7 +3906,7 @@ components:
             description: "with VAT, in minor units; it is positive for a credit note, too"
           corrects:
             type: string
-            description: the number of the invoice that a credit note names; else absent
+            description: the number of the invoice that it corrects or replaces; else absent
           issuedAt:
             type: string
             format: date-time

@@ -152,7 +152,7 @@ class InvoiceIssuer {
     }
 
     private InvoiceIssued event(Order order, Invoice content, Instant now) {
-        var corrected = content.kind() == Invoice.Kind.CREDIT_NOTE ? content.corrects() : null;
+        var corrected = content.corrects();
         return new InvoiceIssued(
                 ids.next(),
                 content.number(),

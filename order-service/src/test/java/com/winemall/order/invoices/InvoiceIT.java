@@ -192,6 +192,25 @@ class InvoiceIT {
     }
 
     @Test
+    void the_event_of_a_new_invoice_names_the_one_that_it_replaces() {
+        turn(true);
+        try (var topic = TestTopic.open(Topics.ORDER_INVOICES)) {
+            var order = shop.paid();
+            awaitDocuments(order, 1);
+
+            putAddress(shop.customer, order, "Bistro").expect(200);
+
+            awaitDocuments(order, 3);
+            assertThat(topic.await(3, it -> it.orderId().equals(order)))
+                    .extracting(InvoiceIssued::number, InvoiceIssued::corrects)
+                    .containsExactlyInAnyOrder(
+                            tuple(number(1), null),
+                            tuple(number(2), number(1)),
+                            tuple(number(3), number(1)));
+        }
+    }
+
+    @Test
     void a_reinstated_order_has_the_billing_address_of_the_lapsed_one(
             @Autowired InvoiceIssuer issuer, @Autowired InvoiceJob job) {
         turn(true);

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param number as printed on the document
 /// @param total with VAT, in minor units; it is positive for a credit note, too
-/// @param corrects the number of the invoice that a credit note names; else absent
+/// @param corrects the number of the invoice that it corrects or replaces; else absent
 @WireName("InvoiceIssued")
 public record InvoiceIssued(
         UUID invoiceId,
