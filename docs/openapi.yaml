@@ -11188,7 +11188,7 @@ paths:
   /api/reports/vat:
     get:
       description: |-
-        The period is at most a year, and usually a quarter. `rates` count money on the day that it moved, as the payment statement does. A pick-up counts for the shop's country. A row without `vatPercent` has the orders for which no rate was set.
+        The period is at most a year, and usually a quarter. `rates` count money on the day that it moved, as the payment statement does. A pick-up counts for the shop's country, and so does a parcel abroad that has the shop's rate. A row without `vatPercent` has the orders for which no rate was set.
 
         In `shipments`, `sent` has what was shipped on these days, including replacements. `refunded` has what was refunded on these days after it had been shipped, and is not deducted from `sent`. With the media type of `.xlsx`, the answer is a workbook that also has the litres of each wine.
 

@@ -46,8 +46,8 @@ class VatReportController {
                     """
                     The period is at most a year, and usually a quarter. `rates` count money on the
                     day that it moved, as the payment statement does. A pick-up counts for the
-                    shop's country. A row without `vatPercent` has the orders for which no rate was
-                    set.
+                    shop's country, and so does a parcel abroad that has the shop's rate. A row
+                    without `vatPercent` has the orders for which no rate was set.
 
                     In `shipments`, `sent` has what was shipped on these days, including
                     replacements. `refunded` has what was refunded on these days after it had been
