@@ -520,7 +520,7 @@ class ConsoleIT extends ConsoleTest {
     @ParameterizedTest
     @CsvSource({
         "CELLAR, Today; Orders: Orders Packing Deliveries Pick-up Returns Counter; Wines: Stock Till_file",
-        "SUPPORT, Today; Orders: Orders Packing Returns Counter; Customers: Customers Emails; Finances: Sales VAT Payments Transfers Bank_statements"
+        "SUPPORT, Today; Orders: Orders Packing Returns Counter; Customers: Customers Emails; Finances: Sales VAT Payments Transfers Bank_statements Invoices"
     })
     void staff_see_the_pages_of_their_role(String role, String menu) {
         openAs(role, "/console/staff");
