@@ -1311,12 +1311,11 @@ class NotificationServiceIT {
                 new OrderEvent.PaymentRequestRevised(
                         order, 4, customer, way, 90_000, due, null, null, now));
 
-        await().until(
-                        () ->
-                                jdbc.sql("select exists (select from mail where cause = ?)")
-                                        .param(order + "/4")
-                                        .query(Boolean.class)
-                                        .single());
+        await().until(() ->
+                jdbc.sql("select exists (select from mail where cause = ?)")
+                        .param(order + "/4")
+                        .query(Boolean.class)
+                        .single());
         assertThat(amountOfReminder()).containsExactly(20_000L);
     }
 

@@ -53,7 +53,8 @@ class TransferInstructionsTest {
         assertThat(instructions(currency, account, "Cave").epcText(amount)).isEmpty();
     }
 
-    private static TransferInstructions instructions(String currency, String number, String holder) {
+    private static TransferInstructions instructions(
+            String currency, String number, String holder) {
         return new TransferInstructions(
                 new BankAccount("La Banque", number, holder),
                 new ShopCurrency(Currency.getInstance(currency)),

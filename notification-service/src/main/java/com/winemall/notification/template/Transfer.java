@@ -10,8 +10,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
 
-/// The variables of `account-details.html`. The QR code is made from the same account and amount
-/// as the mail's text.
+/// The variables of `account-details.html`. The QR code is made from the same account and amount as
+/// the mail's text.
 ///
 /// @param epcText the content of the payment QR code; null if the mail has none
 record Transfer(BankAccount account, String reference, @Nullable String epcText) {

@@ -33,7 +33,8 @@ public final class LookupServer {
     public final Map<UUID, byte[]> invoices = new ConcurrentHashMap<>();
 
     /// Each request for a PDF waits until this has completed.
-    public volatile CompletableFuture<Void> invoicesAnswer = CompletableFuture.completedFuture(null);
+    public volatile CompletableFuture<Void> invoicesAnswer =
+            CompletableFuture.completedFuture(null);
 
     /// Each runs once, after its sale has been read and before the answer is sent.
     public final Map<SaleId, Runnable> duringLookup = new ConcurrentHashMap<>();
@@ -127,7 +128,9 @@ public final class LookupServer {
                 return;
             }
             var body =
-                    found instanceof byte[] pdf ? pdf : JsonMapper.shared().writeValueAsBytes(found);
+                    found instanceof byte[] pdf
+                            ? pdf
+                            : JsonMapper.shared().writeValueAsBytes(found);
             var type = found instanceof byte[] ? "application/pdf" : "application/json";
             exchange.getResponseHeaders().set("Content-Type", type);
             exchange.sendResponseHeaders(isDown ? 503 : found == null ? 404 : 200, body.length);

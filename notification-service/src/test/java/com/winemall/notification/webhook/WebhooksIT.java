@@ -135,7 +135,8 @@ class WebhooksIT {
                                                  "orderId":"%s","orderNumber":"%s","amount":4500,
                                                  "corrects":"2026-7"}}
                                         """
-                                                .formatted(note.invoiceId(), order, order.number())));
+                                                .formatted(
+                                                        note.invoiceId(), order, order.number())));
     }
 
     @Test

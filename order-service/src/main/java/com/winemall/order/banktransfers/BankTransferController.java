@@ -148,7 +148,9 @@ class BankTransferController {
     @PostMapping("/api/bank-transfers/dismissals")
     TransferResults dismiss(Caller caller, @Valid @RequestBody TransferDismissals body) {
         Map<UUID, TransferResult> results = new HashMap<>();
-        transfers.withIds(body.ids()).forEach(it -> results.put(it.id(), deciding.dismiss(it, caller)));
+        transfers
+                .withIds(body.ids())
+                .forEach(it -> results.put(it.id(), deciding.dismiss(it, caller)));
         return TransferResults.of(body.ids(), results);
     }
 
@@ -192,7 +194,8 @@ class BankTransferController {
                             "Choose the payment method first: PUT /api/orders/{id}/way-to-pay");
             case TOO_MANY_ENTRIES ->
                     throw new ProblemException(
-                            OrderProblem.TOO_MANY_ENTRIES, "No further money can be recorded for it");
+                            OrderProblem.TOO_MANY_ENTRIES,
+                            "No further money can be recorded for it");
             case OWN_ORDER ->
                     throw new ProblemException(
                             OrderProblem.OWN_ORDER,

@@ -49,7 +49,8 @@ class BankTransferViews {
                 .toList();
     }
 
-    /// Goes through all open transfers of the orders, because an earlier one may be on another page.
+    /// Goes through all open transfers of the orders, because an earlier one may be on another
+    /// page.
     private Map<UUID, Outlook> outlooks(Map<OrderId, Order> orders) {
         var open = transfers.matchedTo(orders.keySet());
         var reversals = transfers.reversalsOf(open);
@@ -64,7 +65,8 @@ class BankTransferViews {
                     effect == Effect.PAYS
                             && earlier.isEmpty()
                             && match.by() != MatchedBy.NAME_AND_AMOUNT;
-            outlooks.put(transfer.id(), new Outlook(effect, Effect.missing(order, earlier), isSure));
+            outlooks.put(
+                    transfer.id(), new Outlook(effect, Effect.missing(order, earlier), isSure));
             if (!effect.isDoubt()) {
                 earlier.add(transfer.line().amount());
             }

@@ -65,7 +65,10 @@ class BankTransfers implements RetentionPolicyProvider {
                             column("uploaded_by", "text", it -> it.upload().by()),
                             column("uploaded_at", "timestamptz", it -> it.upload().at()),
                             column("only_uploader", "uuid", it -> it.upload().onlyBy()),
-                            column("entry_id", "uuid", it -> part(it.decision(), Decision::entryId)),
+                            column(
+                                    "entry_id",
+                                    "uuid",
+                                    it -> part(it.decision(), Decision::entryId)),
                             column("decided_by", "text", it -> part(it.decision(), Decision::by)),
                             column(
                                     "decided_at",

@@ -118,11 +118,20 @@ class DecideTransfersHandler {
                 locked ->
                         whileUnchanged(
                                 seen,
-                                it -> record(it, locked, MatchedBy.STAFF, accepted, reversals, caller));
+                                it ->
+                                        record(
+                                                it,
+                                                locked,
+                                                MatchedBy.STAFF,
+                                                accepted,
+                                                reversals,
+                                                caller));
         return takingFromItsOrder(
                 seen,
                 caller,
-                () -> batches.changeAndGet(Set.of(order.id()), it -> step.apply(it.get(order.id()))));
+                () ->
+                        batches.changeAndGet(
+                                Set.of(order.id()), it -> step.apply(it.get(order.id()))));
     }
 
     TransferResult dismiss(BankTransfer seen, Caller caller) {
@@ -154,7 +163,8 @@ class DecideTransfersHandler {
             BankTransfer seen, Function<BankTransfer, TransferResult> step) {
         transfers.lock();
         return transfers.withIds(List.of(seen.id())).stream()
-                .filter(it -> it.state() == seen.state() && Objects.equals(it.match(), seen.match()))
+                .filter(it ->
+                        it.state() == seen.state() && Objects.equals(it.match(), seen.match()))
                 .findAny()
                 .map(step)
                 .orElseGet(() -> TransferResult.of(seen, Result.CHANGED));

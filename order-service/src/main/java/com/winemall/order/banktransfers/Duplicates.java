@@ -87,7 +87,8 @@ final class Duplicates {
                     || differ(mine.bookedAt(), theirs.bookedAt())) {
                 return false;
             }
-            // A transfer to another account keeps its match when a later file frees it. A forged one
+            // A transfer to another account keeps its match when a later file frees it. A forged
+            // one
             // must not borrow a colleague's upload from a real transfer of the same payer.
             if (isOnOtherAccount() || other.isOnOtherAccount()) {
                 return transfer.orderNumbers().equals(other.transfer.orderNumbers());

@@ -73,7 +73,9 @@ class OrderMatcher {
         var chosen =
                 candidates.size() == 1
                         ? candidates
-                        : candidates.stream().filter(it -> it.offline().moneyMissing() > 0).toList();
+                        : candidates.stream()
+                                .filter(it -> it.offline().moneyMissing() > 0)
+                                .toList();
         return new Named(
                 String.join(" ", numbers),
                 chosen.size() == 1 ? chosen.getFirst() : null,

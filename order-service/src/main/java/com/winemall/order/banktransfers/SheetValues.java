@@ -29,8 +29,7 @@ record SheetValues(Currency shopCurrency, String country) {
             Pattern.compile("[€₩원£¥$]|euros|(?<=\\(|in |en )\\p{Upper}{3}");
 
     /// `S` and `H` are Soll and Haben.
-    private static final Pattern SIGNED =
-            Pattern.compile("([-+(]?)([\\d.,]+)([-+)SH]?|CR|DR)");
+    private static final Pattern SIGNED = Pattern.compile("([-+(]?)([\\d.,]+)([-+)SH]?|CR|DR)");
 
     /// Groups have three digits, so `1.234` and `1,234` are both more than a thousand.
     private static final Pattern NUMBER =

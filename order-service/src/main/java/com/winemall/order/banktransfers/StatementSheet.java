@@ -155,7 +155,8 @@ final class StatementSheet {
                         .filter(IBANValidator.getInstance()::isValid);
         var korean =
                 heading.stream()
-                        .flatMap(it -> KOREAN_ACCOUNT.matcher(String.join(" ", it.cells())).results())
+                        .flatMap(it ->
+                                KOREAN_ACCOUNT.matcher(String.join(" ", it.cells())).results())
                         .map(it -> it.group(1));
         return Stream.concat(ibans, korean).findFirst().orElse("");
     }
@@ -198,7 +199,8 @@ final class StatementSheet {
         // Of the column of debits only reversals are read, so no other debit can refuse the file.
         var column = isReversal && amountIn(row, AMOUNT) == 0 ? DEBIT_AMOUNT : AMOUNT;
         long written = amountIn(row, column);
-        long amount = column.equals(DEBIT_AMOUNT) || says(row, DEBIT) ? -Math.abs(written) : written;
+        long amount =
+                column.equals(DEBIT_AMOUNT) || says(row, DEBIT) ? -Math.abs(written) : written;
         if (amount == 0 || (amount < 0 && !isReversal)) {
             statement.skipDebit();
         } else if (isPending(row)) {

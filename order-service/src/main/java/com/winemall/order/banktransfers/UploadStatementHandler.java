@@ -66,7 +66,8 @@ class UploadStatementHandler {
     UploadedStatement handle(BankStatement statement, BankAccount account, Caller caller) {
         var today = LocalDate.ofInstant(clock.instant(), settings.get().zone());
         var all = statement.items().stream().filter(it -> it.line().amount() != 0).toList();
-        if (all.stream().anyMatch(it -> it.line().bookedOn().isAfter(today.plusDays(DAYS_AHEAD_MAX)))) {
+        if (all.stream()
+                .anyMatch(it -> it.line().bookedOn().isAfter(today.plusDays(DAYS_AHEAD_MAX)))) {
             throw FileFault.UNREADABLE_DATE.problem();
         }
         var oldest = today.minusDays(BankTransfers.KNOWN_FOR_DAYS);
@@ -82,7 +83,10 @@ class UploadStatementHandler {
                         .toList();
 
         var upload =
-                new Upload(caller.name(), clock.instant(), caller.has(Role.ADMIN) ? null : caller.id());
+                new Upload(
+                        caller.name(),
+                        clock.instant(),
+                        caller.has(Role.ADMIN) ? null : caller.id());
         var kept = lines.stream().filter(Line::concernsShop).toList();
         var uploaded = matched(kept, upload);
         Set<UUID> onShopAccount = new HashSet<>();

@@ -83,8 +83,8 @@ class InvoiceAudit {
             // while invoices were off.
             Set<OrderId> suspects = new HashSet<>(booked.keySet());
             suspects.addAll(invoiced.keySet());
-            suspects.removeIf(it ->
-                    booked.getOrDefault(it, 0L).equals(invoiced.getOrDefault(it, 0L)));
+            suspects.removeIf(
+                    it -> booked.getOrDefault(it, 0L).equals(invoiced.getOrDefault(it, 0L)));
             suspects.removeAll(tasks.orders());
             if (!suspects.isEmpty()) {
                 suspects.removeAll(changes.ordersChangedAfter(tasks.cursor()));

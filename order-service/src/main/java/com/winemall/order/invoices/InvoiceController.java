@@ -135,13 +135,15 @@ class InvoiceController implements InvoiceLookupApi {
 
     @Operation(
             summary = "Get an invoice or a credit note",
-            description = "It can be read by its customer, and by the roles SUPPORT and ACCOUNTING.")
+            description =
+                    "It can be read by its customer, and by the roles SUPPORT and ACCOUNTING.")
     @RolesAllowed({"CUSTOMER", "SUPPORT", "ACCOUNTING"})
     @ProblemCodes("404 INVOICE_NOT_FOUND")
     @GetMapping("/api/invoices/{id}")
     InvoiceView find(Caller caller, @PathVariable UUID id) {
         return invoices.find(id)
-                .filter(it -> caller.maySeeBuyersAndPayments() || it.customerId().equals(caller.id()))
+                .filter(it ->
+                        caller.maySeeBuyersAndPayments() || it.customerId().equals(caller.id()))
                 .orElseThrow(() -> notFound(id));
     }
 
@@ -181,7 +183,8 @@ class InvoiceController implements InvoiceLookupApi {
             List<InvoiceView> withMissingLetters,
             @Nullable LostInvoices dataLoss) {}
 
-    /// The documents that were issued between these times may be lost, although customers have them.
+    /// The documents that were issued between these times may be lost, although customers have
+    /// them.
     ///
     /// @param lastNumber of the last document that the shop still has from before the loss
     record LostInvoices(Instant from, Instant until, @Nullable String lastNumber) {}

@@ -81,9 +81,9 @@ class InvoiceIssuer {
         this.clock = clock;
     }
 
-    /// Returns the end of the names of all series that begin after a data loss. The lost numbers are
-    /// unknown, so no earlier series may go on. The time of a loss is new even if the database has
-    /// also lost its record of earlier ones.
+    /// Returns the end of the names of all series that begin after a data loss. The lost numbers
+    /// are unknown, so no earlier series may go on. The time of a loss is new even if the database
+    /// has also lost its record of earlier ones.
     static String suffixAfter(Instant dataLossNoticedAt) {
         return "-" + Long.toString(dataLossNoticedAt.getEpochSecond(), 36).toUpperCase(Locale.ROOT);
     }
@@ -101,7 +101,9 @@ class InvoiceIssuer {
         var order = orders.find(id).orElseThrow();
         // Later documents take the name and the language from the first one.
         var addressee =
-                state.issued().isEmpty() ? members.addressee(order.customerId()).orElse(null) : null;
+                state.issued().isEmpty()
+                        ? members.addressee(order.customerId()).orElse(null)
+                        : null;
         return transaction.execute(_ -> {
             if (tasks.lockCursor().isEmpty() || stop.isInForce()) {
                 return false;

@@ -136,7 +136,8 @@ class InvoiceJob extends Worker {
     ///
     /// @return whether there were any changes
     private boolean readChanges() {
-        var read = tasks.lockCursor().map(it -> changes.after(it, CHANGES_AT_ONCE)).orElse(List.of());
+        var read =
+                tasks.lockCursor().map(it -> changes.after(it, CHANGES_AT_ONCE)).orElse(List.of());
         if (read.isEmpty()) {
             return false;
         }

@@ -45,7 +45,9 @@ class InvoiceRetention implements RetentionPolicyProvider {
                               and order_id not in (select order_id from invoice_task where not test)
                             limit :max for update skip locked))
                         """)
-                .param("former", former(jdbc.sql("select distinct customer_id from billing_address")))
+                .param(
+                        "former",
+                        former(jdbc.sql("select distinct customer_id from billing_address")))
                 .param("before", utc(before))
                 .param("max", max)
                 .update();

@@ -37,9 +37,7 @@ record InvoiceState(
 
     boolean customerMayChangeAddress(LocalDate today) {
         long changes =
-                issued.stream()
-                        .filter(it -> it.booking() == null && it.isMainInvoice())
-                        .count();
+                issued.stream().filter(it -> it.booking() == null && it.isMainInvoice()).count();
         return issued.isEmpty()
                 || (changes < CUSTOMER_CHANGES_MAX
                         && !today.isAfter(

@@ -21,8 +21,8 @@ import org.springframework.stereotype.Repository;
 
 /// The orders that may lack a document, and the cursor in the changes of orders that finds them.
 ///
-/// A trial and a live shop each have their own. While a shop goes live, an instance that is still in
-/// trial mode sees no live payments, and would take them for done.
+/// A trial and a live shop each have their own. While a shop goes live, an instance that is still
+/// in trial mode sees no live payments, and would take them for done.
 @Repository
 class InvoiceTasks {
 
@@ -42,7 +42,8 @@ class InvoiceTasks {
     ///
     /// @return the number of the last change that was read; empty if another instance has the lock
     Optional<Long> lockCursor() {
-        return inMode("select change_number from invoice_cursor where test = :test for update skip locked")
+        return inMode(
+                        "select change_number from invoice_cursor where test = :test for update skip locked")
                 .query(Long.class)
                 .optional();
     }
@@ -90,7 +91,8 @@ class InvoiceTasks {
 
     /// The task stays if its order has changed again meanwhile.
     void finish(Task task) {
-        inMode("delete from invoice_task where order_id = :order and test = :test and request = :request")
+        inMode(
+                        "delete from invoice_task where order_id = :order and test = :test and request = :request")
                 .param("order", task.orderId().value())
                 .param("request", task.request())
                 .update();

@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Decides which documents an order lacks, and what they say. Pure: no clock and no I/O. Each amount
-/// is copied from a booking, or is a sum of such amounts.
+/// Decides which documents an order lacks, and what they say. Pure: no clock and no I/O. Each
+/// amount is copied from a booking, or is a sum of such amounts.
 ///
 /// @param bookings those that get documents, the oldest first; see [#invoicedAmong]
 /// @param buyer to whom a new invoice is addressed
@@ -54,8 +54,8 @@ public record InvoicedOrder(
         return invoiced;
     }
 
-    /// Returns the documents that are to be issued now: one for each booking with an amount that has
-    /// none, and then a credit note and a new invoice if the billing address has changed.
+    /// Returns the documents that are to be issued now: one for each booking with an amount that
+    /// has none, and then a credit note and a new invoice if the billing address has changed.
     ///
     /// @param issued the order's documents so far, the oldest first
     /// @param numbers is asked once for each document
@@ -88,7 +88,9 @@ public record InvoicedOrder(
     static boolean hasNewBuyer(List<IssuedDocument> issued, @Nullable Instant changedAt) {
         return changedAt != null
                 && issued.stream().mapToLong(IssuedDocument::signedTotal).sum() > 0
-                && mainInvoice(issued).filter(it -> !changedAt.equals(it.buyerChangedAt())).isPresent();
+                && mainInvoice(issued)
+                        .filter(it -> !changedAt.equals(it.buyerChangedAt()))
+                        .isPresent();
     }
 
     static Optional<IssuedDocument> mainInvoice(List<IssuedDocument> issued) {
@@ -170,7 +172,10 @@ public record InvoicedOrder(
                             Invoice.Tax.of(
                                     booking.vatPercent(),
                                     booking.isExport(),
-                                    earlier == null || (isMain && reason != Invoice.Reason.BUYER_CHANGE)
+                                    earlier == null
+                                                    || (isMain
+                                                            && reason
+                                                                    != Invoice.Reason.BUYER_CHANGE)
                                             ? booking.taxingCountry(shop.region().country())
                                             : earlier.content().tax().country()),
                             closingText(language),

@@ -3,8 +3,8 @@ package com.winemall.order.invoices;
 import java.time.Duration;
 import java.time.Instant;
 
-/// Tells whether the shop has processor time to spare for documents. The rate at which orders change
-/// shows a release on any instance, from its first entries to its last payments.
+/// Tells whether the shop has processor time to spare for documents. The rate at which orders
+/// change shows a release on any instance, from its first entries to its last payments.
 final class QuietMoment {
 
     /// An order that is placed and paid makes about ten changes.

@@ -1,6 +1,7 @@
 /// Invoices and credit notes, which follow the bookings of orders (ADR 103). No other module knows
 /// this one. Start reading at [com.winemall.order.invoices.InvoiceJob].
-@ApplicationModule(allowedDependencies = {"orders :: *", "orders", "backoffice :: statement", "shop"})
+@ApplicationModule(
+        allowedDependencies = {"orders :: *", "orders", "backoffice :: statement", "shop"})
 @NullMarked
 package com.winemall.order.invoices;
 

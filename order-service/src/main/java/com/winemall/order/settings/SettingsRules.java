@@ -106,7 +106,8 @@ class SettingsRules {
                 && after.invoices().vatNumber() == null
                 && after.merchant().businessNumber() == null) {
             throw ProblemException.invalid(
-                    field, "is required, because an invoice names a VAT number or a business number");
+                    field,
+                    "is required, because an invoice names a VAT number or a business number");
         }
     }
 

@@ -119,7 +119,8 @@ class VatIT {
                         .single();
         int withVat = jdbc.sql(guard).query().listOfRows().size();
 
-        save(ZONES.replace("EXPORT", "SHOP_RATE").replace("OWN_RATE\",\"percent\":25", "SHOP_RATE\""))
+        save(ZONES.replace("EXPORT", "SHOP_RATE")
+                        .replace("OWN_RATE\",\"percent\":25", "SHOP_RATE\""))
                 .expect(200);
 
         assertThat(jdbc.sql(guard).query().listOfRows()).hasSize(withVat - 1);

@@ -96,7 +96,11 @@ class BankStatementIT {
                 statement()
                         .credit(new Transfer("Kim", TOTAL, reference(first), List.of()))
                         .credit(
-                                withText("Lee", TOTAL, "wine " + broken.substring(0, 7), broken.substring(7)),
+                                withText(
+                                        "Lee",
+                                        TOTAL,
+                                        "wine " + broken.substring(0, 7),
+                                        broken.substring(7)),
                                 withText("Park", TOTAL, "Order " + third.number()))
                         .credit(withText("Card settlement", 1_234))
                         .add(Kind.PENDING, "KRW", paying(first))
@@ -113,14 +117,17 @@ class BankStatementIT {
                         "Park " + third + " ORDER_NUMBER PAYS true");
         assertThat(received(first)).isEmpty();
 
-        assertThat(confirm(clerk, listed("MATCHED"), false)).containsExactly("DONE", "DONE", "DONE");
+        assertThat(confirm(clerk, listed("MATCHED"), false))
+                .containsExactly("DONE", "DONE", "DONE");
         for (var order : List.of(first, second, third)) {
             shop.saga.await(order, PaymentAuthorized.class);
             shop.saga.commitStock(order);
             shop.admin.awaitStatus(order, "PREPARING");
         }
         assertThat(counts(upload(clerk, file))).isEqualTo("known 4, debits 1, pending 1");
-        assertThat(listed("OPEN")).extracting(it -> fields(it, "payer")).containsExactly("Card settlement");
+        assertThat(listed("OPEN"))
+                .extracting(it -> fields(it, "payer"))
+                .containsExactly("Card settlement");
     }
 
     @Test
@@ -150,7 +157,8 @@ class BankStatementIT {
         var results = atOnce(4, _ -> confirm(shop.newStaff("SUPPORT"), shown, true).getFirst());
 
         assertThat(shown).hasSize(1);
-        assertThat(results).containsExactlyInAnyOrder("DONE", "UNCHANGED", "UNCHANGED", "UNCHANGED");
+        assertThat(results)
+                .containsExactlyInAnyOrder("DONE", "UNCHANGED", "UNCHANGED", "UNCHANGED");
         assertThat(received(order)).containsExactly(9_000L);
     }
 
@@ -186,8 +194,10 @@ class BankStatementIT {
                         typed + " POSSIBLE_DUPLICATE");
         assertThat(confirm(clerk, shown, false)).containsOnly("NOT_ACCEPTED");
         assertThat(confirm(clerk, shown, true)).containsOnly("DONE");
-        assertThat(shop.admin.get(little).number("/directPayment/missing")).isEqualTo(TOTAL - 1_000);
-        assertThat(shop.admin.get(much).number("/directPayment/surplus")).isEqualTo(100_000 - TOTAL);
+        assertThat(shop.admin.get(little).number("/directPayment/missing"))
+                .isEqualTo(TOTAL - 1_000);
+        assertThat(shop.admin.get(much).number("/directPayment/surplus"))
+                .isEqualTo(100_000 - TOTAL);
         assertThat(shop.admin.get(late).number("/directPayment/surplus")).isEqualTo(TOTAL);
     }
 
@@ -224,7 +234,10 @@ class BankStatementIT {
         var freed = listed("UNMATCHED").getFirst();
         var refused = assign(clerk, freed, right, "PAYS");
         refused.assertProblem(409, "EFFECT_NOT_ACCEPTED");
-        assertThat(assign(clerk, freed, right, refused.text("effect")).expect(200).text("matchedBy"))
+        assertThat(
+                        assign(clerk, freed, right, refused.text("effect"))
+                                .expect(200)
+                                .text("matchedBy"))
                 .isEqualTo("STAFF");
         assign(clerk, freed, right, "TOO_LITTLE").expect(200);
         assertThat(received(wrong)).isEmpty();
@@ -254,10 +267,12 @@ class BankStatementIT {
                 .containsExactlyInAnyOrder(
                         "REVERSAL -79000", "OTHER_CURRENCY 790.00", "OTHER_ACCOUNT 5000");
         assertThat(confirm(clerk, shown, false)).containsOnly("NOT_COUNTED");
-        assign(clerk, shown.getFirst(), awaiting(), "PAYS").assertProblem(409, "TRANSFER_NOT_COUNTED");
+        assign(clerk, shown.getFirst(), awaiting(), "PAYS")
+                .assertProblem(409, "TRANSFER_NOT_COUNTED");
 
         assertThat(dismiss(clerk, shown)).containsOnly("DONE");
-        assertThat(fields(listed("MATCHED").getFirst(), "effect", "sure")).isEqualTo("REVERSED false");
+        assertThat(fields(listed("MATCHED").getFirst(), "effect", "sure"))
+                .isEqualTo("REVERSED false");
         assertThat(confirm(clerk, listed("MATCHED"), false)).containsExactly("NOT_ACCEPTED");
         assertThat(received(order)).isEmpty();
     }
@@ -464,7 +479,8 @@ class BankStatementIT {
     }
 
     private List<Long> received(OrderId order) {
-        return jdbc.sql("select amount from money_entry where order_id = ? and withdrawn_at is null")
+        return jdbc.sql(
+                        "select amount from money_entry where order_id = ? and withdrawn_at is null")
                 .param(order.value())
                 .query(Long.class)
                 .list();

@@ -111,11 +111,11 @@ class CamtFileTest {
 
     private static String statement(String entries) {
         return """
-                <?xml version="1.0" encoding="UTF-8"?>
-                <Document xmlns="urn:iso:std:iso:20022:tech:xsd:camt.053.001.02"><BkToCstmrStmt>
-                <Stmt><Id>1</Id><Acct><Id><IBAN>DE89370400440532013000</IBAN></Id></Acct>%s</Stmt>
-                </BkToCstmrStmt></Document>
-                """
+        <?xml version="1.0" encoding="UTF-8"?>
+        <Document xmlns="urn:iso:std:iso:20022:tech:xsd:camt.053.001.02"><BkToCstmrStmt>
+        <Stmt><Id>1</Id><Acct><Id><IBAN>DE89370400440532013000</IBAN></Id></Acct>%s</Stmt>
+        </BkToCstmrStmt></Document>
+        """
                 .formatted(entries);
     }
 
@@ -126,9 +126,9 @@ class CamtFileTest {
 
     private static String part(String euros, String payer) {
         return """
-                <TxDtls><AmtDtls><TxAmt><Amt Ccy="EUR">%s</Amt></TxAmt></AmtDtls>
-                <RltdPties><Dbtr><Nm>%s</Nm></Dbtr></RltdPties></TxDtls>
-                """
+        <TxDtls><AmtDtls><TxAmt><Amt Ccy="EUR">%s</Amt></TxAmt></AmtDtls>
+        <RltdPties><Dbtr><Nm>%s</Nm></Dbtr></RltdPties></TxDtls>
+        """
                 .formatted(euros, payer);
     }
 

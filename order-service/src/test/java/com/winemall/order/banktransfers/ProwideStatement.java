@@ -101,7 +101,8 @@ final class ProwideStatement {
             transfer.lines().forEach(remittance::addUstrd);
             if (transfer.reference() != null) {
                 remittance.addStrd(
-                        new StructuredRemittanceInformation7().setCdtrRefInf(transfer.structured()));
+                        new StructuredRemittanceInformation7()
+                                .setCdtrRefInf(transfer.structured()));
             }
             var amount =
                     new AmountAndCurrencyExchangeDetails3().setAmt(entry.money(transfer.amount()));
@@ -148,7 +149,8 @@ final class ProwideStatement {
                                 .setCdtrRefInf(transfer.structured()));
             }
             var payer =
-                    new Party40Choice().setPty(new PartyIdentification135().setNm(transfer.payer()));
+                    new Party40Choice()
+                            .setPty(new PartyIdentification135().setNm(transfer.payer()));
             details.addTxDtls(
                     new EntryTransaction10()
                             .setAmt(entry.money(transfer.amount()))

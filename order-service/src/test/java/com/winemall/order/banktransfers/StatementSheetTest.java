@@ -147,7 +147,13 @@ class StatementSheetTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"정정희, CREDIT", "정정희7F50D1A6, CREDIT", "정정, REVERSAL", "입금취소, REVERSAL", "취소거래 김서연, REVERSAL"})
+    @CsvSource({
+        "정정희, CREDIT",
+        "정정희7F50D1A6, CREDIT",
+        "정정, REVERSAL",
+        "입금취소, REVERSAL",
+        "취소거래 김서연, REVERSAL"
+    })
     void a_korean_name_is_not_taken_for_a_reversal(String text, BankStatement.Kind kind) {
         var statement = read("KR", "거래일자;적요;입금액\n2027.01.05;" + text + ";39000");
 
@@ -209,7 +215,13 @@ class StatementSheetTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"FR, 05/01/27", "US, 1/5/2027", "KR, 27.01.05", "KR, 2027년 1월 5일", "KR, 2027. 1. 5."})
+    @CsvSource({
+        "FR, 05/01/27",
+        "US, 1/5/2027",
+        "KR, 27.01.05",
+        "KR, 2027년 1월 5일",
+        "KR, 2027. 1. 5."
+    })
     void the_country_decides_which_part_is_the_day(String country, String cell) {
         assertThat(new SheetValues(Currency.getInstance("EUR"), country).date(cell))
                 .contains(LocalDate.of(2027, 1, 5));

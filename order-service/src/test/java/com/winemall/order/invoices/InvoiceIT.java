@@ -116,7 +116,8 @@ class InvoiceIT {
                     .extracting(InvoiceIssued::number, InvoiceIssued::total)
                     .containsExactlyInAnyOrder(tuple(number(1), 79_000L), tuple(number(2), 5_000L));
             assertThat(shop.get(earlier, "/invoices").at("invoices")).isEmpty();
-            putAddress(shop.customer, earlier, "Bistro").assertProblem(409, "BILLING_ADDRESS_FIXED");
+            putAddress(shop.customer, earlier, "Bistro")
+                    .assertProblem(409, "BILLING_ADDRESS_FIXED");
             assertThat(findingsAbout(order, earlier)).isEmpty();
         }
     }
@@ -139,7 +140,8 @@ class InvoiceIT {
         shop.customer.get("/api/invoices").expect(403);
         for (var stranger : List.of(shop.newCustomer(), shop.newStaff("CELLAR"))) {
             stranger.get(pdf).assertProblem(404, "INVOICE_NOT_FOUND");
-            stranger.get("/api/orders/" + order + "/invoices").assertProblem(404, "ORDER_NOT_FOUND");
+            stranger.get("/api/orders/" + order + "/invoices")
+                    .assertProblem(404, "ORDER_NOT_FOUND");
         }
         putAddress(shop.newStaff("ACCOUNTING"), order, "Bistro").expect(404);
     }
@@ -154,7 +156,8 @@ class InvoiceIT {
 
         provider.dispute(
                 invoiced,
-                new Dispute("dp_1", DisputeStatus.LOST, 9_000, "fraudulent", null, TestClock.now()));
+                new Dispute(
+                        "dp_1", DisputeStatus.LOST, 9_000, "fraudulent", null, TestClock.now()));
         shop.report(invoiced);
 
         awaitAsTimePasses(Duration.ofSeconds(10))
@@ -177,7 +180,8 @@ class InvoiceIT {
 
         putAddress(shop.customer, order, "Bistro B").expect(200);
         awaitDocuments(order, 3);
-        assertThat(putAddress(shop.customer, order, "Bistro B").at("pending").asBoolean()).isFalse();
+        assertThat(putAddress(shop.customer, order, "Bistro B").at("pending").asBoolean())
+                .isFalse();
         putAddress(shop.customer, order, "Bistro C").expect(200);
         awaitDocuments(order, 5);
         putAddress(shop.customer, order, "Bistro D").assertProblem(409, "BILLING_ADDRESS_FIXED");
@@ -253,7 +257,9 @@ class InvoiceIT {
         jdbc.sql("alter table invoice add constraint planted check (false) not valid").update();
         try {
             members.setAway(false);
-            awaitAsTimePasses().atMost(FIRST_RENDERING).until(() -> status().content().contains("planted"));
+            awaitAsTimePasses()
+                    .atMost(FIRST_RENDERING)
+                    .until(() -> status().content().contains("planted"));
         } finally {
             jdbc.sql("alter table invoice drop constraint planted").update();
         }
@@ -273,7 +279,8 @@ class InvoiceIT {
             Runnable issueAll =
                     () -> {
                         for (var order : orders) {
-                            await().atMost(FIRST_RENDERING).until(() -> issuer.handle(new InvoiceTasks.Task(order, 0, 0)));
+                            await().atMost(FIRST_RENDERING)
+                                    .until(() -> issuer.handle(new InvoiceTasks.Task(order, 0, 0)));
                         }
                     };
             Stream.generate(() -> CompletableFuture.runAsync(issueAll, Thread::startVirtualThread))
@@ -298,8 +305,10 @@ class InvoiceIT {
         List<String> series = new ArrayList<>();
 
         for (int loss = 1; loss <= 2; loss++) {
-            // The database goes back to before the instance's heartbeat, and before any earlier loss.
-            jdbc.sql("with lost as (delete from database_rewind) delete from database_mark").update();
+            // The database goes back to before the instance's heartbeat, and before any earlier
+            // loss.
+            jdbc.sql("with lost as (delete from database_rewind) delete from database_mark")
+                    .update();
             putAddress(shop.admin, order, "Bistro " + loss).expect(200);
             assertThat(issuer.handle(new InvoiceTasks.Task(order, 0, 0))).isFalse();
 
@@ -410,7 +419,8 @@ class InvoiceIT {
     }
 
     @Test
-    void a_trial_has_its_own_series_which_the_live_shop_does_not_list(@Autowired TrialSwitch trial) {
+    void a_trial_has_its_own_series_which_the_live_shop_does_not_list(
+            @Autowired TrialSwitch trial) {
         trial.turn(true);
         turn(true);
         var order = shop.accepted();
@@ -423,10 +433,12 @@ class InvoiceIT {
         shop.pay(order);
 
         assertThat(awaitDocuments(order, 1).values("buyer")).containsExactly("Kim");
-        assertThat(shop.get(order, "/invoices").values("number")).containsExactly("TEST-" + number(1));
+        assertThat(shop.get(order, "/invoices").values("number"))
+                .containsExactly("TEST-" + number(1));
 
         trial.turn(false);
-        assertThat(shop.admin.get("/api/invoices").values("number")).noneMatch(it -> it.contains(prefix));
+        assertThat(shop.admin.get("/api/invoices").values("number"))
+                .noneMatch(it -> it.contains(prefix));
     }
 
     @Test
@@ -466,7 +478,9 @@ class InvoiceIT {
         assertThat(save("{\"enabled\":true}").expect(400).invalidField())
                 .isEqualTo("value.vatNumber");
         for (var wrong : List.of("a/b", "TEST-", "-A")) {
-            assertThat(save("{\"enabled\":false,\"prefix\":\"%s\"}".formatted(wrong)).invalidField())
+            assertThat(
+                            save("{\"enabled\":false,\"prefix\":\"%s\"}".formatted(wrong))
+                                    .invalidField())
                     .isEqualTo("value.prefix");
         }
     }
@@ -478,9 +492,7 @@ class InvoiceIT {
     }
 
     private void turn(boolean on) {
-        save("{\"enabled\":%s,\"prefix\":\"%s\"}"
-                        .formatted(on, prefix))
-                .expect(200);
+        save("{\"enabled\":%s,\"prefix\":\"%s\"}".formatted(on, prefix)).expect(200);
     }
 
     private Answer save(String value) {
@@ -554,7 +566,8 @@ class InvoiceIT {
     /// In a real shop, the audit between two losses takes at least ten seconds of this clock.
     private void awaitNextSecondOfTheDatabase() {
         await().until(() ->
-                jdbc.sql("select now() > max(noticed_at) + interval '1 second' from database_rewind")
+                jdbc.sql(
+                                "select now() > max(noticed_at) + interval '1 second' from database_rewind")
                         .query(Boolean.class)
                         .single());
     }

@@ -155,7 +155,9 @@ class InvoicedOrderTest {
 
         issue();
 
-        assertThat(issued).map(it -> it.content().tax().country()).containsExactly("KR", "KR", "AT");
+        assertThat(issued)
+                .map(it -> it.content().tax().country())
+                .containsExactly("KR", "KR", "AT");
     }
 
     private static Invoicing turned(Invoicing before, boolean on, Instant at) {

@@ -161,7 +161,10 @@ class StaffInSalesIT {
                                                    state, order_id, matched_by, customer_id, uploaded_by, uploaded_at)
                         values (?, current_date, 9000, 'KRW', '', '', '', '', 'MATCHED', ?, 'REFERENCE', ?, 'Staff', now())
                         """)
-                .params(transfer, orderOf(ballot, shop.customer).value(), shop.customer.id().value())
+                .params(
+                        transfer,
+                        orderOf(ballot, shop.customer).value(),
+                        shop.customer.id().value())
                 .update();
         var dismissal = "{\"ids\":[\"%s\"]}".formatted(transfer);
 

@@ -63,10 +63,14 @@ class ConsoleInvoicesIT extends ConsoleTest {
         var now = shop.now().toString();
         var failure =
                 Map.of(
-                        "orderId", "0199a0b0-0000-7000-8000-00007f50d1a6",
-                        "attempts", 3,
-                        "error", "user-service did not answer",
-                        "nextAttemptAt", now);
+                        "orderId",
+                        "0199a0b0-0000-7000-8000-00007f50d1a6",
+                        "attempts",
+                        3,
+                        "error",
+                        "user-service did not answer",
+                        "nextAttemptAt",
+                        now);
         answer(
                 "/api/invoices/status",
                 () ->
@@ -75,7 +79,14 @@ class ConsoleInvoicesIT extends ConsoleTest {
                                 "failing", 1,
                                 "failures", List.of(failure),
                                 "withMissingLetters", List.of(),
-                                "dataLoss", Map.of("from", now, "until", now, "lastNumber", "2027-000041")));
+                                "dataLoss",
+                                        Map.of(
+                                                "from",
+                                                now,
+                                                "until",
+                                                now,
+                                                "lastNumber",
+                                                "2027-000041")));
         openAs("SUPPORT", "/console");
 
         assertThat(link("Invoices may be missing after a data loss")).isVisible();

@@ -66,7 +66,9 @@ class InvoicePagesIT extends ShoppingTest {
         var documents = order.awaitInvoices(3);
         assertThat(documents.at("/2/buyer").asString()).isEqualTo("Seoul Bistro");
         assertThat(button("Credit note " + documents.at("/1/number").asString())).isVisible();
-        assertThat(Accessibility.faults(page, address, List.of(pageOf(order)), "ko", ColorScheme.LIGHT))
+        assertThat(
+                        Accessibility.faults(
+                                page, address, List.of(pageOf(order)), "ko", ColorScheme.LIGHT))
                 .isEmpty();
     }
 

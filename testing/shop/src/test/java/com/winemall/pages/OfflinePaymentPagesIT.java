@@ -333,7 +333,8 @@ class OfflinePaymentPagesIT extends ShoppingTest {
 
         choose("statement.csv", statement.spreadsheet());
         button("Find the orders").click();
-        assertThat(page.getByText("no new transfers. 5 transfers were uploaded before")).isVisible();
+        assertThat(page.getByText("no new transfers. 5 transfers were uploaded before"))
+                .isVisible();
         choose("cut.xml", statement.camt().substring(0, 400));
         assertThat(page.getByText("This statement is incomplete or damaged.")).isVisible();
         assertThat(Stream.of(tooLittle, unnamed))

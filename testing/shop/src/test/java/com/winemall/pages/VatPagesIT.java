@@ -31,7 +31,8 @@ class VatPagesIT extends ConsoleTest {
 
     @Test
     void the_report_has_the_vat_and_the_litres_of_each_country_that_an_order_went_to() {
-        var magnums = merchant.addWine(4, Map.of("price", 100_000, "bottleMl", 1_500, "packSize", 3));
+        var magnums =
+                merchant.addWine(4, Map.of("price", 100_000, "bottleMl", 1_500, "packSize", 3));
         var customer = shop.newShopper();
         ship(buy(customer, magnums, 2, to("DK")));
         var redirected = buy(customer, magnums, 1, to("DK"));

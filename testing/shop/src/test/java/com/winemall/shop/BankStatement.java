@@ -24,7 +24,10 @@ public final class BankStatement {
         this.shop = shop;
         this.day = LocalDate.ofInstant(shop.now(), ZoneOffset.UTC);
         this.account =
-                shop.merchant().read("/api/settings").at("/settings/waysToPay/account/number").asString();
+                shop.merchant()
+                        .read("/api/settings")
+                        .at("/settings/waysToPay/account/number")
+                        .asString();
     }
 
     public static BankStatement of(Shop shop) {
@@ -48,21 +51,22 @@ public final class BankStatement {
 
     public String camt() {
         return """
-                <Document xmlns="urn:iso:std:iso:20022:tech:xsd:camt.053.001.08"><BkToCstmrStmt><Stmt>
-                <Id>1</Id><Acct><Id><Othr><Id>%s</Id></Othr></Id></Acct>
-                %s</Stmt></BkToCstmrStmt></Document>
-                """
-                .formatted(account, transfers.stream().map(this::entry).collect(Collectors.joining()));
+        <Document xmlns="urn:iso:std:iso:20022:tech:xsd:camt.053.001.08"><BkToCstmrStmt><Stmt>
+        <Id>1</Id><Acct><Id><Othr><Id>%s</Id></Othr></Id></Acct>
+        %s</Stmt></BkToCstmrStmt></Document>
+        """
+                .formatted(
+                        account, transfers.stream().map(this::entry).collect(Collectors.joining()));
     }
 
     private String entry(Transfer transfer) {
         boolean isReversal = transfer.won() < 0;
         return """
-                <Ntry><Amt Ccy="KRW">%d</Amt><CdtDbtInd>%s</CdtDbtInd><RvslInd>%s</RvslInd>
-                <Sts><Cd>BOOK</Cd></Sts><BookgDt><Dt>%s</Dt></BookgDt><NtryDtls><TxDtls>
-                <RltdPties><Dbtr><Pty><Nm>%s</Nm></Pty></Dbtr></RltdPties>
-                <RmtInf><Ustrd>%s</Ustrd></RmtInf></TxDtls></NtryDtls></Ntry>
-                """
+        <Ntry><Amt Ccy="KRW">%d</Amt><CdtDbtInd>%s</CdtDbtInd><RvslInd>%s</RvslInd>
+        <Sts><Cd>BOOK</Cd></Sts><BookgDt><Dt>%s</Dt></BookgDt><NtryDtls><TxDtls>
+        <RltdPties><Dbtr><Pty><Nm>%s</Nm></Pty></Dbtr></RltdPties>
+        <RmtInf><Ustrd>%s</Ustrd></RmtInf></TxDtls></NtryDtls></Ntry>
+        """
                 .formatted(
                         Math.abs(transfer.won()),
                         isReversal ? "DBIT" : "CRDT",
@@ -82,7 +86,11 @@ public final class BankStatement {
     public JsonNode upload() {
         var token = shop.merchant().login().token();
         return shop.gateway()
-                .upload("/api/bank-statements", token, "application/octet-stream", camt().getBytes(UTF_8))
+                .upload(
+                        "/api/bank-statements",
+                        token,
+                        "application/octet-stream",
+                        camt().getBytes(UTF_8))
                 .expect(200)
                 .body();
     }

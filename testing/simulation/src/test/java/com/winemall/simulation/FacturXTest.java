@@ -12,8 +12,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 
-/// Validates the sample documents of order-service's tests, and the cases that [InvoiceHistoriesTest]
-/// does not reach.
+/// Validates the sample documents of order-service's tests, and the cases that
+/// [InvoiceHistoriesTest] does not reach.
 @Tag("slow")
 class FacturXTest {
 
@@ -43,15 +43,21 @@ class FacturXTest {
     @Test
     void the_validator_finds_a_broken_rule() {
         var anonymous =
-                read("export", """
-                {"seller": {"vatNumber": null, "businessNumber": null}}""");
+                read(
+                        "export",
+                        """
+                        {"seller": {"vatNumber": null, "businessNumber": null}}\
+                        """);
 
         assertThat(complaintsAbout(anonymous)).anyMatch(it -> it.contains("BR-CO-26"));
     }
 
     /// @param change is merged into the sample, but replaces its lines
     private static Invoice read(String sample, String change) {
-        var json = JsonMapper.builder().withConfigOverride(ArrayNode.class, it -> it.setMergeable(false)).build();
+        var json =
+                JsonMapper.builder()
+                        .withConfigOverride(ArrayNode.class, it -> it.setMergeable(false))
+                        .build();
         var tree = json.readTree(SAMPLES.resolve(sample + ".json"));
         return json.treeToValue(json.readerForUpdating(tree).readValue(change), Invoice.class);
     }

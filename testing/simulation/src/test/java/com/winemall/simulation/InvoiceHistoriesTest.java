@@ -33,7 +33,8 @@ import org.junit.jupiter.api.Test;
 class InvoiceHistoriesTest {
 
     private static final long HISTORIES_DEFAULT = 20;
-    private static final long HISTORIES = Long.getLong("winemall.invoices.histories", HISTORIES_DEFAULT);
+    private static final long HISTORIES =
+            Long.getLong("winemall.invoices.histories", HISTORIES_DEFAULT);
     private static final long FIRST = Long.getLong("winemall.simulation.first", 1);
 
     private static final List<ShopSettings> SHOPS =
@@ -55,7 +56,8 @@ class InvoiceHistoriesTest {
     void the_documents_of_each_order_are_valid_and_add_up_to_its_bookings() {
         LongStream.range(FIRST, FIRST + HISTORIES).parallel().forEach(this::check);
 
-        System.out.printf("%d documents of %d histories were validated%n", documents.get(), HISTORIES);
+        System.out.printf(
+                "%d documents of %d histories were validated%n", documents.get(), HISTORIES);
         assertThat(complaints).as("each complaint, with one of its documents").isEmpty();
         // What never happens is not tested.
         if (HISTORIES >= HISTORIES_DEFAULT) {
@@ -88,7 +90,8 @@ class InvoiceHistoriesTest {
                     .isEqualTo(bookings.stream().mapToLong(Booking::vat).sum());
             for (var document : issued) {
                 complaintsAbout(document)
-                        .forEach(it -> complaints.putIfAbsent(it, "seed " + seed + ": " + document));
+                        .forEach(
+                                it -> complaints.putIfAbsent(it, "seed " + seed + ": " + document));
                 documents.incrementAndGet();
                 happened.add(document.kind() + " " + document.reason());
                 happened.add(document.currency() + " " + document.tax().category());
@@ -111,7 +114,9 @@ class InvoiceHistoriesTest {
             var order =
                     new InvoicedOrder(
                             bookings.subList(0, index + 1),
-                            hasAddress ? RESTAURANT : new Invoice.Buyer("김서연", null, address, null, null),
+                            hasAddress
+                                    ? RESTAURANT
+                                    : new Invoice.Buyer("김서연", null, address, null, null),
                             hasAddress ? bookings.get(addressGivenAt).at() : null,
                             new Invoice.Delivery(false, "김서연", address, null),
                             language,
@@ -127,14 +132,21 @@ class InvoiceHistoriesTest {
     }
 
     private static ShopSettings shop(String country, String currency, String businessNumber) {
-        var shop = InitialSettings.of(
-                Map.of(
-                        "winemall.shop.country", country,
-                        "winemall.shop.currency", currency,
-                        "winemall.merchant.name", "Cellar Ltd",
-                        "winemall.merchant.address", "Cellar Road 1",
-                        "winemall.merchant.email", "cellar@example.com",
-                        "winemall.merchant.business-number", businessNumber));
+        var shop =
+                InitialSettings.of(
+                        Map.of(
+                                "winemall.shop.country",
+                                country,
+                                "winemall.shop.currency",
+                                currency,
+                                "winemall.merchant.name",
+                                "Cellar Ltd",
+                                "winemall.merchant.address",
+                                "Cellar Road 1",
+                                "winemall.merchant.email",
+                                "cellar@example.com",
+                                "winemall.merchant.business-number",
+                                businessNumber));
         var vatNumber = country.equals("FR") ? "FR11" + businessNumber : businessNumber;
         return shop.with(SectionBuilder.from(shop.invoices()).set("vatNumber", vatNumber).build())
                 .with(SectionBuilder.from(shop.delivery()).set("zones", Place.ZONES).build());

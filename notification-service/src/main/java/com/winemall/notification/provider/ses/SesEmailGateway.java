@@ -67,10 +67,7 @@ class SesEmailGateway implements EmailGateway {
         var mailId = email.mail().toString();
         var body = Body.builder().text(utf8(email.text())).html(utf8(email.html())).build();
         var message =
-                Message.builder()
-                        .subject(utf8(email.subject()))
-                        .body(body)
-                        .headers(headers(email));
+                Message.builder().subject(utf8(email.subject())).body(body).headers(headers(email));
         if (!email.attachments().isEmpty()) {
             message.attachments(attachments(email));
         }

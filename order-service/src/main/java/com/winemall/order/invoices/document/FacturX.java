@@ -101,9 +101,9 @@ final class FacturX {
     }
 
     /// The shop takes VAT out of its prices, whereas EN 16931 computes it from the net amount, with
-    /// two decimals even for won (BR-CO-17). The two can differ by about one minor unit, and readers
-    /// such as Mustang refuse any other VAT than the computed one. So the net amounts are the booked
-    /// ones, and the rounding amount brings the total to what was paid.
+    /// two decimals even for won (BR-CO-17). The two can differ by about one minor unit, and
+    /// readers such as Mustang refuse any other VAT than the computed one. So the net amounts are
+    /// the booked ones, and the rounding amount brings the total to what was paid.
     private void settle(org.mustangproject.Invoice xml) {
         var paid = amountOf(invoice.total());
         var rounding = paid.subtract(new TransactionCalculator(xml).getGrandTotal());
@@ -184,9 +184,11 @@ final class FacturX {
         }
         registration(party.getCountry(), buyer.businessNumber())
                 .ifPresent(party::setLegalOrganisation);
-        given(buyer.vatNumber()).ifPresent(it -> party.setVATID(withPrefix(it, party.getCountry())));
+        given(buyer.vatNumber())
+                .ifPresent(it -> party.setVATID(withPrefix(it, party.getCountry())));
         siren(party.getCountry(), buyer.businessNumber())
-                .ifPresent(it -> party.addUriUniversalCommunicationID(new SchemedID(FRENCH_DIRECTORY, it)));
+                .ifPresent(it ->
+                        party.addUriUniversalCommunicationID(new SchemedID(FRENCH_DIRECTORY, it)));
         return party;
     }
 
@@ -227,7 +229,8 @@ final class FacturX {
     private static String withPrefix(String vatNumber, String country) {
         var plain = Alphanumerics.of(vatNumber).toUpperCase(Locale.ROOT);
         var prefix = plain.substring(0, Math.min(2, plain.length()));
-        if (OTHER_VAT_PREFIXES.contains(prefix) || List.of(Locale.getISOCountries()).contains(prefix)) {
+        if (OTHER_VAT_PREFIXES.contains(prefix)
+                || List.of(Locale.getISOCountries()).contains(prefix)) {
             return plain;
         }
         return (country.equals("GR") ? "EL" : country) + plain;

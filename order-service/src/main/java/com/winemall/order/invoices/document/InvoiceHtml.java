@@ -141,7 +141,8 @@ final class InvoiceHtml {
                         ? town + " " + code
                         : code + " " + town;
         return Stream.concat(
-                Stream.of(address.line1(), address.line2(), place).flatMap(it -> given(it).stream()),
+                Stream.of(address.line1(), address.line2(), place)
+                        .flatMap(it -> given(it).stream()),
                 country(address.country()));
     }
 

@@ -45,8 +45,7 @@ final class InvoicePages {
             var glyphs = font.getUnicodeCmapLookup();
             var printable = new PrintableText(letter -> glyphs.getGlyphId(letter) != 0);
             var html =
-                    new InvoiceHtml(texts)
-                            .fill(new String(read("invoice.html"), UTF_8), printable);
+                    new InvoiceHtml(texts).fill(new String(read("invoice.html"), UTF_8), printable);
 
             var pdf = new ByteArrayOutputStream();
             var builder = new PdfRendererBuilder();
@@ -59,7 +58,8 @@ final class InvoicePages {
                     // an invalid file if it is not there.
                     .useColorProfile(ICC_Profile.getInstance(ColorSpace.CS_sRGB).getData())
                     .useExternalResourceAccessControl(
-                            (_, _) -> false, ExternalResourceControlPriority.RUN_BEFORE_RESOLVING_URI)
+                            (_, _) -> false,
+                            ExternalResourceControlPriority.RUN_BEFORE_RESOLVING_URI)
                     .withHtmlContent(html, null)
                     .toStream(pdf)
                     .run();

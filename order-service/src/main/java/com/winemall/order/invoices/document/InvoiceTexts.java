@@ -139,8 +139,8 @@ record InvoiceTexts(Invoice invoice) {
         return invoice.seller().country().equals(country);
     }
 
-    /// France demands the terms of payment between businesses even if all is paid (Code de commerce,
-    /// article L441-9). In Korea, only the tax office's system issues tax invoices.
+    /// France demands the terms of payment between businesses even if all is paid (Code de
+    /// commerce, article L441-9). In Korea, only the tax office's system issues tax invoices.
     List<Mention> mentions() {
         List<Mention> mentions = new ArrayList<>();
         if (isSellerIn(FRANCE)) {
@@ -180,7 +180,8 @@ record InvoiceTexts(Invoice invoice) {
 
     /// Returns empty for a particular that is absent or blank.
     static Optional<String> given(@Nullable String text) {
-        return Optional.of(Objects.requireNonNullElse(text, "").strip()).filter(it -> !it.isEmpty());
+        return Optional.of(Objects.requireNonNullElse(text, "").strip())
+                .filter(it -> !it.isEmpty());
     }
 
     /// A sentence that the law demands.

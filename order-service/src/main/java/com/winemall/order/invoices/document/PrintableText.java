@@ -15,7 +15,8 @@ final class PrintableText {
 
     /// These have no shape of their own: joiners, marks of direction and selectors of variants.
     private static final Pattern INVISIBLE =
-            Pattern.compile("[\\p{Cf}\\p{InVariationSelectors}\\p{InVariationSelectorsSupplement}]");
+            Pattern.compile(
+                    "[\\p{Cf}\\p{InVariationSelectors}\\p{InVariationSelectorsSupplement}]");
 
     private static final Pattern CONTROLS = Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}]");
 
@@ -31,7 +32,8 @@ final class PrintableText {
         var visible = CONTROLS.matcher(INVISIBLE.matcher(text).replaceAll("")).replaceAll(" ");
         var printable = new StringBuilder();
         // Some keyboards send an accent, or the parts of a Korean syllable, as separate characters.
-        for (int letter : Normalizer.normalize(visible, Normalizer.Form.NFC).codePoints().toArray()) {
+        for (int letter :
+                Normalizer.normalize(visible, Normalizer.Form.NFC).codePoints().toArray()) {
             // A character for private use means something else in each font.
             if (isInFont.test(letter) && Character.getType(letter) != Character.PRIVATE_USE) {
                 printable.appendCodePoint(letter);

@@ -46,7 +46,9 @@ class InvoiceRendererTest {
                         "Facture acquittée le 27 février 2027 par virement.",
                         "SARL au capital de 20 000 €",
                         "frais de recouvrement en cas de retard de paiement : 40 €");
-        assertThat(document.xml("//SellerTradeParty/SpecifiedLegalOrganization/ID[@schemeID='0002']"))
+        assertThat(
+                        document.xml(
+                                "//SellerTradeParty/SpecifiedLegalOrganization/ID[@schemeID='0002']"))
                 .isEqualTo("123456782");
         assertThat(document.xml("//BuyerTradeParty/SpecifiedTaxRegistration/ID"))
                 .isEqualTo("FR14987654324");
@@ -83,10 +85,12 @@ class InvoiceRendererTest {
     void a_document_without_vat_says_why(
             String category, String sellerCountry, String code, String mention) throws Exception {
         var document =
-                render("export", it -> {
-                    it.withObject("tax").put("category", category);
-                    it.withObject("seller").put("country", sellerCountry);
-                });
+                render(
+                        "export",
+                        it -> {
+                            it.withObject("tax").put("category", category);
+                            it.withObject("seller").put("country", sellerCountry);
+                        });
 
         assertThat(document.text())
                 .contains(mention, "Total €223.00", "Japan")
@@ -130,10 +134,14 @@ class InvoiceRendererTest {
         var markup = "<b>Smith</b> & \"Sons\" {{title}} {0}";
 
         var document =
-                render("export", it -> {
-                    it.withObject("buyer").put("company", markup).put("vatNumber", "<i>1</i>");
-                    it.withObject("buyer").put("name", "Zoe\u0308\u200b\tRo\u00adux\nMs");
-                });
+                render(
+                        "export",
+                        it -> {
+                            it.withObject("buyer")
+                                    .put("company", markup)
+                                    .put("vatNumber", "<i>1</i>");
+                            it.withObject("buyer").put("name", "Zoe\u0308\u200b\tRo\u00adux\nMs");
+                        });
 
         assertThat(document.text()).contains(markup, "<i>1</i>", "Zoë Roux Ms");
         assertThat(document.xml("//BuyerTradeParty/Name")).isEqualTo(markup);
@@ -143,18 +151,22 @@ class InvoiceRendererTest {
     @Test
     void long_names_and_many_lines_stay_within_the_margins() throws Exception {
         var document =
-                render("french-business", it -> {
-                    it.withObject("buyer").put("company", "W".repeat(100));
-                    it.withObject("letterhead").put("shopName", "W".repeat(60));
-                    var first = (ObjectNode) it.withArray("lines").get(0);
-                    var lines = it.putArray("lines");
-                    IntStream.rangeClosed(1, 30)
-                            .mapToObj(n -> "[" + n + "] " + "W".repeat(150))
-                            .forEach(title -> lines.add(first.deepCopy().put("title", title)));
-                });
+                render(
+                        "french-business",
+                        it -> {
+                            it.withObject("buyer").put("company", "W".repeat(100));
+                            it.withObject("letterhead").put("shopName", "W".repeat(60));
+                            var first = (ObjectNode) it.withArray("lines").get(0);
+                            var lines = it.putArray("lines");
+                            IntStream.rangeClosed(1, 30)
+                                    .mapToObj(n -> "[" + n + "] " + "W".repeat(150))
+                                    .forEach(title ->
+                                            lines.add(first.deepCopy().put("title", title)));
+                        });
 
         assertThat(document.text())
-                .containsSubsequence(IntStream.rangeClosed(1, 30).mapToObj(n -> "[" + n + "]").toList())
+                .containsSubsequence(
+                        IntStream.rangeClosed(1, 30).mapToObj(n -> "[" + n + "]").toList())
                 .contains("Total TTC 7 209,00 €", "Facture 2027-000041 · 2 / ");
         // The page is 595 points wide, and its margin 51.
         assertThat(document.rightEdge()).isLessThan(545);

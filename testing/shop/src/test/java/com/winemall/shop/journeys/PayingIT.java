@@ -87,23 +87,35 @@ class PayingIT extends Journey {
         late.awaitStatus("TIMEOUT");
         merchant.awaitStock(wine, available(2));
         var inTime = orderToPayByTransfer(wine);
-        var statement = BankStatement.of(shop).credit("Kim", PRICE, inTime).credit("Lee", PRICE, late);
+        var statement =
+                BankStatement.of(shop).credit("Kim", PRICE, inTime).credit("Lee", PRICE, late);
 
         assertThat(statement.upload().get("matched").asInt()).isEqualTo(2);
         var shown =
                 merchant.read("/api/bank-transfers?state=MATCHED&size=100")
                         .get("content")
                         .valueStream()
-                        .filter(it -> List.of(inTime.id(), late.id()).contains(it.get("orderId").asString()))
+                        .filter(it ->
+                                List.of(inTime.id(), late.id())
+                                        .contains(it.get("orderId").asString()))
                         .map(it ->
-                                Map.of("id", it.get("id"), "orderId", it.get("orderId"), "accept", it.get("effect")))
+                                Map.of(
+                                        "id",
+                                        it.get("id"),
+                                        "orderId",
+                                        it.get("orderId"),
+                                        "accept",
+                                        it.get("effect")))
                         .toList();
         merchant.post("/api/bank-transfers/confirmations", Map.of("transfers", shown));
 
         inTime.awaitStatus("PREPARING").customer().awaitMails("ORDER_PAID");
         eventually()
                 .untilAsserted(() ->
-                        assertThat(merchant.login().post(late.path() + "/reinstatement", Map.of()).status())
+                        assertThat(
+                                        merchant.login()
+                                                .post(late.path() + "/reinstatement", Map.of())
+                                                .status())
                                 .isEqualTo(200));
         merchant.awaitStock(wine, available(0));
         assertThat(statement.upload().get("known").asInt()).isEqualTo(2);

@@ -209,11 +209,13 @@ abstract class Demo {
 
     /// Saves a whole section of the merchant's settings.
     void saveSettings(String section, JsonNode value) {
-        persist(() -> {
-                    var version = mall.get("/api/settings", admin).body().at("/settings/version");
-                    var edit = Map.of("basedOn", version.asLong(0), "value", value);
-                    return mall.put("/api/settings/" + section, admin, edit);
-                })
+        persist(
+                        () -> {
+                            var version =
+                                    mall.get("/api/settings", admin).body().at("/settings/version");
+                            var edit = Map.of("basedOn", version.asLong(0), "value", value);
+                            return mall.put("/api/settings/" + section, admin, edit);
+                        })
                 .expect(200);
     }
 

@@ -144,11 +144,11 @@ public final class InvoicesDemo extends Demo {
                         .map(it -> it.entry(today, currency))
                         .collect(Collectors.joining());
         return """
-                <?xml version="1.0" encoding="UTF-8"?>
-                <Document xmlns="urn:iso:std:iso:20022:tech:xsd:camt.053.001.08"><BkToCstmrStmt><Stmt>
-                <Id>%s</Id><Acct><Id><Othr><Id>%s</Id></Othr></Id></Acct>
-                %s</Stmt></BkToCstmrStmt></Document>
-                """
+        <?xml version="1.0" encoding="UTF-8"?>
+        <Document xmlns="urn:iso:std:iso:20022:tech:xsd:camt.053.001.08"><BkToCstmrStmt><Stmt>
+        <Id>%s</Id><Acct><Id><Othr><Id>%s</Id></Othr></Id></Acct>
+        %s</Stmt></BkToCstmrStmt></Document>
+        """
                 .formatted(prefix, account, entries)
                 .getBytes(UTF_8);
     }
@@ -179,7 +179,11 @@ public final class InvoicesDemo extends Demo {
         Runnable clerk =
                 () ->
                         bodies.forEach(body ->
-                                persist(() -> mall.post("/api/bank-transfers/confirmations", admin, body))
+                                persist(() ->
+                                                mall.post(
+                                                        "/api/bank-transfers/confirmations",
+                                                        admin,
+                                                        body))
                                         .expect(200));
         start(List.of(clerk, clerk)).join();
     }
@@ -212,7 +216,9 @@ public final class InvoicesDemo extends Demo {
             var key = Map.of("Idempotency-Key", "refund-" + orders.get(i));
             persist(() -> mall.get(path, admin), it -> statusOf(it).equals("PREPARING"));
             var refund =
-                    persist(() -> mall.post(path + "/refunds", admin, body, key)).expect(201).body();
+                    persist(() -> mall.post(path + "/refunds", admin, body, key))
+                            .expect(201)
+                            .body();
             var settlement = "/api/payments/refunds/" + refund.get("id").asString() + "/settlement";
             persist(() -> mall.post(settlement, admin, Map.of("settlement", "By transfer")))
                     .expect(200);
@@ -248,7 +254,10 @@ public final class InvoicesDemo extends Demo {
         check(
                 "the numbers run from 1 to %d without a gap".formatted(numbers.size()),
                 numbers.equals(IntStream.rangeClosed(1, numbers.size()).boxed().toList()));
-        check("orders that lack a document", 0, get("/api/invoices/status").get("failing").asLong());
+        check(
+                "orders that lack a document",
+                0,
+                get("/api/invoices/status").get("failing").asLong());
     }
 
     /// Returns the newest number of this run's series.
@@ -300,11 +309,11 @@ public final class InvoicesDemo extends Demo {
 
         String entry(LocalDate day, Currency currency) {
             return """
-                    <Ntry><Amt Ccy="%s">%s</Amt><CdtDbtInd>CRDT</CdtDbtInd><Sts><Cd>BOOK</Cd></Sts>
-                    <BookgDt><Dt>%s</Dt></BookgDt><NtryDtls><TxDtls>
-                    <RltdPties><Dbtr><Pty><Nm>%s</Nm></Pty></Dbtr></RltdPties>
-                    <RmtInf><Ustrd>%s</Ustrd></RmtInf></TxDtls></NtryDtls></Ntry>
-                    """
+            <Ntry><Amt Ccy="%s">%s</Amt><CdtDbtInd>CRDT</CdtDbtInd><Sts><Cd>BOOK</Cd></Sts>
+            <BookgDt><Dt>%s</Dt></BookgDt><NtryDtls><TxDtls>
+            <RltdPties><Dbtr><Pty><Nm>%s</Nm></Pty></Dbtr></RltdPties>
+            <RmtInf><Ustrd>%s</Ustrd></RmtInf></TxDtls></NtryDtls></Ntry>
+            """
                     .formatted(
                             currency,
                             BigDecimal.valueOf(amount, currency.getDefaultFractionDigits()),

@@ -56,7 +56,10 @@ record SendEmailRequest(JsonNode body) {
                 text.asString(""),
                 html.asString(""),
                 byName(simple.path("Headers")),
-                simple.path("Attachments").valueStream().map(SendEmailRequest::attachment).toList());
+                simple.path("Attachments")
+                        .valueStream()
+                        .map(SendEmailRequest::attachment)
+                        .toList());
     }
 
     private static Attachment attachment(JsonNode file) {

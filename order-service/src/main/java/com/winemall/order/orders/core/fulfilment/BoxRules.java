@@ -113,8 +113,7 @@ public record BoxRules(Order order, OrderBatch batch) {
         if (others.stream().anyMatch(it -> it.handover().packedAt() != null)) {
             return new Outcome.Packed();
         }
-        if (!byStaff
-                && others.stream().anyMatch(it -> rulesOf(it).changesTaxOfPaidOrder(wanted))) {
+        if (!byStaff && others.stream().anyMatch(it -> rulesOf(it).changesTaxOfPaidOrder(wanted))) {
             return new Outcome.CountryIsFixed();
         }
         var outcome = rulesOf(order).changeAddress(wanted, byStaff);

@@ -321,7 +321,8 @@ class FulfilmentRulesTest {
     @Test
     void an_order_keeps_the_days_for_a_withdrawal_under_which_it_was_placed() {
         var it = anOrder();
-        it.order.agree(new Conditions(DeliveryRate.flat(0, null), new VatRate(null, null, false), 30));
+        it.order.agree(
+                new Conditions(DeliveryRate.flat(0, null), new VatRate(null, null, false), 30));
         ship(it.paid(), PARCEL);
         does(it, locked -> locked.shipping().deliver());
 
