@@ -2,7 +2,7 @@ import { useState } from "preact/hooks";
 import type { Api } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { call } from "../../common/session";
-import { useLoaded } from "../../common/useLoaded";
+import { forgetAnswers, useLoaded } from "../../common/useLoaded";
 import { Board } from "../Board";
 import { FileImport, type ChosenFile } from "../FileImport";
 import { clearOutcome } from "../Outcome";
@@ -25,6 +25,8 @@ export function BankStatementsPage() {
   const [changes, setChanges] = useState(0);
   const reload = async () => {
     await Promise.all([matched, unmatched, notCounted].map((it) => it.reload()));
+    // The list of decided transfers starts afresh. From the cache, it would hold the new ones back.
+    forgetAnswers();
     setChanges((before) => before + 1);
   };
   return (
