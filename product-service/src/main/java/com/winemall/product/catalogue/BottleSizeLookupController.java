@@ -1,5 +1,7 @@
 package com.winemall.product.catalogue;
 
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
+
 import com.winemall.starter.clients.api.BottleSizeLookupApi;
 import com.winemall.starter.security.AccessRules;
 import jakarta.annotation.security.RolesAllowed;
@@ -22,7 +24,7 @@ class BottleSizeLookupController implements BottleSizeLookupApi {
     @Override
     public List<BottleSize> sizes(BottleSizeLookup body) {
         return jdbc.sql("select id, bottle_ml from product where id = any(:ids::uuid[])")
-                .param("ids", body.ids().stream().map(UUID::toString).toArray(String[]::new))
+                .param("ids", texts(body.ids(), id -> id))
                 .query((row, _) ->
                         new BottleSize(row.getObject("id", UUID.class), row.getInt("bottle_ml")))
                 .list();
