@@ -8,7 +8,7 @@ import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 
 /// Prepares the texts of one document for a font, and remembers the letters that the font lacks.
-/// The PDF library would print each of them as `#`, and tell nobody.
+/// Open HTML to PDF would print each of them as `#`, without throwing an exception.
 final class PrintableText {
 
     static final String BOX = "□";
