@@ -23,6 +23,9 @@ public final class Bench {
     /// Measured separately: newly loaded code is several times slower.
     private static final int COLD_ORDERS = 2000;
 
+    /// One of the measured kinds has coupons, and so has that share of the warm-up.
+    private static final int KINDS_OF_ORDERS = 3;
+
     private final URI gateway;
     private final Offers offers;
     private final Ledger ledger;
@@ -60,7 +63,8 @@ public final class Bench {
         var hot = wines(1);
         try (var client = new OrderClient(gateway)) {
             IntPredicate manyProducts = i -> isPlaced(client, customers, many, null, i);
-            warmUp(client, warmup, manyProducts);
+            measureCold(manyProducts);
+            warmUp(client, warmup, someWithCoupons(client, customers, many, warmup));
             boolean allRight = place("many products", client, orders, manyProducts);
             allRight &=
                     place(
@@ -90,7 +94,9 @@ public final class Bench {
         var many = wines(PRODUCTS);
         var hot = wines(1);
         try (var client = new OrderClient(gateway)) {
-            warmUp(client, warmup, new Purchases(client, customers, many));
+            var purchases = new Purchases(client, customers, many);
+            measureCold(purchases);
+            warmUp(client, warmup, purchases);
             boolean allRight =
                     sell("many products", client, orders, new Purchases(client, customers, many));
             allRight &=
@@ -144,12 +150,22 @@ public final class Bench {
                 .toList();
     }
 
-    private void warmUp(OrderClient client, int orders, IntPredicate call) {
+    private IntPredicate someWithCoupons(
+            OrderClient client, List<Customer> customers, List<String> wines, int orders) {
+        var coupons = coupons(customers, orders / KINDS_OF_ORDERS);
+        return i ->
+                isPlaced(client, customers, wines, i < coupons.size() ? coupons.get(i) : null, i);
+    }
+
+    private void measureCold(IntPredicate call) {
         var result = load.run(COLD_ORDERS, call);
         out.printf(
                 "  the first %d orders: %.0f a second, p99 %.0f ms%n",
                 COLD_ORDERS, result.perSecond(), result.millisAt(99));
         out.flush();
+    }
+
+    private void warmUp(OrderClient client, int orders, IntPredicate call) {
         if (orders > 0) {
             load.run(orders, call);
         }
