@@ -41,6 +41,8 @@ class EntriesIT {
                             "body",
                             "{\"number\":1}"));
 
+    private static final Map<String, Object> PENDING = Map.of();
+
     private final int port;
     private final MeterRegistry meters;
     private final String event = UUID.randomUUID().toString();
@@ -138,6 +140,35 @@ class EntriesIT {
 
             await().atMost(TIMEOUT).until(() -> reports.getLast().isAfter(arrivedAt));
         }
+    }
+
+    @Test
+    void a_commit_holds_up_its_own_entry_and_the_watermark_but_no_later_batch() {
+        var commit = Sinks.<Object>one();
+        reply(_ -> Mono.just(batches.size() == 1 ? PENDING : ADMITTED), commit.asMono());
+
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            var first = threads.submit(() -> enter("{}").status());
+            await().atMost(TIMEOUT).until(() -> batches.size() == 1);
+            var arrivedAt = Instant.parse(batches.getFirst().at("/0/arrivedAt").asString());
+
+            assertThat(enter("{}").status()).isEqualTo(201);
+            reports.clear();
+            await().atMost(TIMEOUT).until(() -> reports.contains(arrivedAt));
+            assertThat(first).isNotDone();
+
+            commit.tryEmitValue(ADMITTED).orThrow();
+            assertThat(first).succeedsWithin(TIMEOUT).isEqualTo(201);
+        }
+    }
+
+    @Test
+    void an_entry_gets_503_if_its_commit_is_never_confirmed_however_often_that_happens() {
+        reply(_ -> Mono.just(PENDING), Mono.empty());
+
+        assertThat(Stream.generate(() -> enter("{}").code()).limit(12))
+                .containsOnly("SERVICE_UNAVAILABLE");
+        assertThat(batches).hasSize(12);
     }
 
     @Test
@@ -380,19 +411,34 @@ class EntriesIT {
     }
 
     private void reply(FakeService service, String at, Function<JsonNode, Mono<?>> toEntry) {
-        service.script(
-                at,
-                batch -> {
-                    if (batch.get("entries").isEmpty()) {
-                        reports.add(Instant.parse(batch.at("/watermark/at").asString()));
-                    } else {
-                        batches.add(batch.get("entries"));
-                    }
-                    return Flux.fromIterable(batch.get("entries"))
-                            .concatMap(toEntry)
-                            .collectList()
-                            .map(replies -> Map.of("replies", replies));
-                });
+        service.script(at, batch -> replies(batch, toEntry));
+    }
+
+    /// @param afterCommit the reply in the second line, for a batch with one pending entry
+    private void reply(Function<JsonNode, Mono<?>> toEntry, Mono<?> afterCommit) {
+        var second = afterCommit.map(it -> Map.of("replies", List.of(it)));
+        FakeBackends.ORDERS.script(
+                BATCHES,
+                batch ->
+                        replies(batch, toEntry)
+                                .flatMapMany(first ->
+                                        Flux.<Object>concat(
+                                                Mono.just(first),
+                                                first.get("replies").contains(PENDING)
+                                                        ? second
+                                                        : Mono.empty())));
+    }
+
+    private Mono<Map<String, List<?>>> replies(JsonNode batch, Function<JsonNode, Mono<?>> toEntry) {
+        if (batch.get("entries").isEmpty()) {
+            reports.add(Instant.parse(batch.at("/watermark/at").asString()));
+        } else {
+            batches.add(batch.get("entries"));
+        }
+        return Flux.fromIterable(batch.get("entries"))
+                .concatMap(toEntry)
+                .collectList()
+                .map(replies -> Map.of("replies", replies));
     }
 
     private void awaitWaiting(int entries) {

@@ -1,5 +1,7 @@
 package com.winemall.gateway;
 
+import reactor.core.publisher.Flux;
+import reactor.netty.NettyOutbound;
 import com.winemall.embedded.FreePorts;
 import com.winemall.settings.ServiceKeys;
 import com.winemall.test.TestTokens;
@@ -60,7 +62,7 @@ final class FakeService {
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
     private final FakeFeed feed = new FakeFeed();
     private final List<Revocation> revocations = new CopyOnWriteArrayList<>();
-    private final Map<String, Function<JsonNode, Mono<?>>> scripted = new ConcurrentHashMap<>();
+    private final Map<String, Function<JsonNode, Publisher<?>>> scripted = new ConcurrentHashMap<>();
     private volatile @Nullable JsonNode settings;
 
     private @Nullable DisposableServer server;
@@ -100,8 +102,8 @@ final class FakeService {
 
     /// Responds to this path with JSON instead.
     ///
-    /// @param response is given the request's body
-    void script(String path, Function<JsonNode, Mono<?>> response) {
+    /// @param response is given the request's body. Each item of a `Flux` is sent as a line.
+    void script(String path, Function<JsonNode, Publisher<?>> response) {
         scripted.put(path, response);
     }
 
@@ -172,14 +174,13 @@ final class FakeService {
     private Publisher<Void> answer(HttpServerRequest request, HttpServerResponse response) {
         var script = scripted.get(request.uri());
         if (script != null) {
-            return response.sendString(
-                    request.receive()
+            return request.receive()
                             .aggregate()
                             .asString()
                             .defaultIfEmpty("")
                             .map(JSON::readTree)
-                            .flatMap(script)
-                            .map(JSON::writeValueAsString));
+                            .map(script)
+                            .flatMap(body -> send(body, response).then());
         }
         var drop = request.requestHeaders().get(DROP);
         if (drop != null) {
@@ -200,6 +201,13 @@ final class FakeService {
                 .defaultIfEmpty("")
                 .delayElement(Duration.ofMillis(number(request, DELAY)))
                 .flatMap(body -> Mono.from(echo(request, response, body)));
+    }
+
+    private static NettyOutbound send(Publisher<?> body, HttpServerResponse response) {
+        return response.sendString(
+                body instanceof Flux<?> lines
+                        ? lines.map(it -> JSON.writeValueAsString(it) + "\n")
+                        : Mono.from(body).map(JSON::writeValueAsString));
     }
 
     private Publisher<Void> echo(

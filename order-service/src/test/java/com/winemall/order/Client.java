@@ -1,5 +1,8 @@
 package com.winemall.order;
 
+import java.nio.charset.StandardCharsets;
+import java.net.http.HttpResponse;
+import java.util.Iterator;
 import static com.winemall.order.Shop.linesOf;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -127,7 +130,20 @@ public record Client(int port, CustomerId id, @Nullable String token, Map<String
         return send("DELETE", path, null);
     }
 
+    /// Returns as soon as the answer begins, and gives each of its lines when it has come.
+    public Iterator<String> postForLines(String path, String body) {
+        return with("Accept", "application/x-ndjson")
+                .send("POST", path, body.getBytes(StandardCharsets.UTF_8), BodyHandlers.ofLines())
+                .body()
+                .iterator();
+    }
+
     public Answer send(String method, String path, byte @Nullable [] body) {
+        return new Answer(id, send(method, path, body, BodyHandlers.ofByteArray()));
+    }
+
+    private <T> HttpResponse<T> send(
+            String method, String path, byte @Nullable [] body, HttpResponse.BodyHandler<T> reader) {
         var request =
                 HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
                         .timeout(TIMEOUT);
@@ -142,7 +158,7 @@ public record Client(int port, CustomerId id, @Nullable String token, Map<String
         }
         headers.forEach(request::setHeader);
         try {
-            return new Answer(id, HTTP.send(request.build(), BodyHandlers.ofByteArray()));
+            return HTTP.send(request.build(), reader);
         } catch (IOException e) {
             throw new UncheckedIOException("no answer to " + method + " " + path, e);
         } catch (InterruptedException e) {

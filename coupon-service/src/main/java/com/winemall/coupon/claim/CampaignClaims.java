@@ -1,5 +1,6 @@
 package com.winemall.coupon.claim;
 
+import java.util.concurrent.CompletableFuture;
 import com.winemall.contracts.CampaignId;
 import com.winemall.coupon.CouponApiProblem;
 import com.winemall.coupon.campaign.Campaigns;
@@ -107,7 +108,7 @@ class CampaignClaims implements EntryApi<Claim> {
     /// that no connection is held while the claims wait for their commit. If a response is lost in
     /// between, the repeated claim gets the same result from the pool.
     @Override
-    public List<Decision> decide(UUID poolId, List<Claim> all) {
+    public List<CompletableFuture<Decision>> decide(UUID poolId, List<Claim> all) {
         var campaignId = new CampaignId(poolId);
         var fingerprint = idempotency.fingerprint("POST", pathOf(campaignId.toString()), "");
         Map<@Nullable IdempotencyKey, StoredAnswer> earlier = new HashMap<>();
@@ -138,7 +139,7 @@ class CampaignClaims implements EntryApi<Claim> {
         if (!stored.isEmpty()) {
             transaction.executeWithoutResult(_ -> answers.addNew(stored));
         }
-        return decisions;
+        return Decision.completed(decisions);
     }
 
     static ProblemException unavailable() {

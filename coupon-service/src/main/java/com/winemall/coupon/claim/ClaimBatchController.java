@@ -1,5 +1,8 @@
 package com.winemall.coupon.claim;
 
+import jakarta.servlet.http.HttpServletResponse;
+import jakarta.servlet.http.HttpServletRequest;
+import java.io.IOException;
 import com.winemall.firstcome.batches.EntryBatches;
 import com.winemall.starter.security.AccessRules;
 import jakarta.annotation.security.RolesAllowed;
@@ -21,7 +24,7 @@ class ClaimBatchController {
 
     @RolesAllowed(AccessRules.SERVICE)
     @PostMapping("/batches/claims")
-    EntryBatches.Replies claim(@RequestBody EntryBatches.Batch batch) {
-        return batches.answer(batch, claims);
+    void claim(@RequestBody EntryBatches.Batch batch, HttpServletRequest request, HttpServletResponse response) throws IOException {
+        batches.answer(batch, claims, request, response);
     }
 }

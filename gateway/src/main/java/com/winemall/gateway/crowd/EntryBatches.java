@@ -29,15 +29,22 @@ class EntryBatches {
         this.json = json;
     }
 
-    /// Blocks until the service has responded.
+    /// Blocks until the service has decided the entries, but not until it has committed them.
     ///
     /// @param watermark null for a batch of the side queue
-    /// @return one outcome for each of the entries
     /// @throws RuntimeException if the service does not respond, or refuses the whole batch
-    List<EntryOutcome> send(PoolKind kind, List<Waiting> batch, @Nullable Instant watermark) {
+    Outcomes send(PoolKind kind, List<Waiting> batch, @Nullable Instant watermark) {
         var entries = batch.stream().map(it -> new Arrived(it.entry(), it.arrivedAt())).toList();
-        var response =
-                Objects.requireNonNull(post(kind.upstream(), kind, entries, watermark).block());
+        var lines =
+                calls.postForLines(kind.upstream(), kind.batches(), body(entries, watermark))
+                        .blockOptional()
+                        .orElseThrow();
+        return new Outcomes(
+                read(kind, Objects.requireNonNull(lines.blockFirst())),
+                lines.elementAt(1).map(line -> read(kind, line)));
+    }
+
+    private List<EntryOutcome> read(PoolKind kind, ServiceCalls.Response response) {
         if (!response.isOk()) {
             throw new IllegalStateException(kind.upstream() + " answered " + response.status());
         }
@@ -49,20 +56,22 @@ class EntryBatches {
     /// Sends only the watermark. These calls have another circuit breaker than the batches, because
     /// they succeed also at an instance that cannot decide entries.
     Mono<Void> report(PoolKind kind, Instant watermark) {
-        return post(
+        return calls.post(
                         new Upstream(kind.upstream().service(), TimeoutProfile.LIVE),
-                        kind,
-                        List.of(),
-                        watermark)
+                        kind.batches(),
+                        Map.of(),
+                        body(List.of(), watermark))
                 .then();
     }
 
-    private Mono<ServiceCalls.Response> post(
-            Upstream upstream, PoolKind kind, List<Arrived> entries, @Nullable Instant watermark) {
-        var batch =
-                new Batch(entries, watermark == null ? null : new Watermark(gateway, watermark));
-        return calls.post(upstream, kind.batches(), Map.of(), json.writeValueAsBytes(batch));
+    private byte[] body(List<Arrived> entries, @Nullable Instant watermark) {
+        return json.writeValueAsBytes(
+                new Batch(entries, watermark == null ? null : new Watermark(gateway, watermark)));
     }
+
+    /// @param atOnce one for each entry of the batch
+    /// @param afterCommit one for each entry that was [EntryOutcome.Pending] at first
+    record Outcomes(List<EntryOutcome> atOnce, Mono<List<EntryOutcome>> afterCommit) {}
 
     private record Batch(List<Arrived> entries, @Nullable Watermark watermark) {}
 
@@ -79,10 +88,13 @@ class EntryBatches {
             EntryOutcome.@Nullable Wait waitsFor) {
 
         EntryOutcome outcome() {
-            return response != null
-                    ? new EntryOutcome.Answered(response)
+            if (response != null) {
+                return new EntryOutcome.Answered(response);
+            }
+            return againAfter == null
+                    ? new EntryOutcome.Pending()
                     : new EntryOutcome.Again(
-                            Duration.ofMillis(Objects.requireNonNull(againAfter)),
+                            Duration.ofMillis(againAfter),
                             Objects.requireNonNull(waitsFor));
         }
     }

@@ -11,6 +11,9 @@ sealed interface EntryOutcome {
     /// The service has decided.
     record Answered(EntryResponse response) implements EntryOutcome {}
 
+    /// The entry has its place, and the service answers it after a commit.
+    record Pending() implements EntryOutcome {}
+
     /// The gateway refuses the entry itself.
     ///
     /// @param retryAfter null if waiting does not help

@@ -1,5 +1,8 @@
 package com.winemall.gateway.crowd;
 
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.NavigableSet;
 import io.github.resilience4j.circuitbreaker.CallNotPermittedException;
 import java.time.Clock;
 import java.time.Duration;
@@ -28,7 +31,8 @@ import reactor.core.Disposables;
 import reactor.core.publisher.Mono;
 
 /// Queues entries in the order of their arrival. One thread sends them, one batch at a time. The
-/// entries that arrive while a batch is being sent form the next batch.
+/// entries that arrive while a batch is being decided form the next batch, which does not wait
+/// for the commit of the winners (ADR 51).
 ///
 /// The queue's *watermark* is the time of its oldest entry that is not decided yet. The service
 /// draws a lottery only when the watermarks of all gateways have passed its opening (ADR 53).
@@ -43,6 +47,10 @@ final class EntryQueue {
     /// request bodies.
     private static final int BATCH_BYTES_MAX = 230 * 1024;
 
+    /// No further batch is sent while more than these wait for their commits, so that a slow database
+    /// makes entries wait here, in their order.
+    private static final int UNCOMMITTED_BATCHES_MAX = 8;
+
     /// Openings are nearly always at a full second, so the watermark is reported just after each.
     private static final long REPORT_EVERY_MILLIS = 1_000;
 
@@ -56,9 +64,14 @@ final class EntryQueue {
     /// hold up neither a release nor the watermark.
     private final BlockingQueue<Waiting> sideQueue = new LinkedBlockingQueue<>();
 
-    /// All entries that are being checked, wait in the queue, are being sent or will be sent again,
-    /// oldest first.
+    /// All entries that are being checked, wait in the queue, are being sent or committed, or will
+    /// be sent again, oldest first.
     private final SequencedSet<Waiting> undecided = new LinkedHashSet<>();
+
+    /// The first place of each batch whose commit is under way.
+    private final NavigableSet<Long> uncommitted = new ConcurrentSkipListSet<>();
+
+    private final Semaphore commits = new Semaphore(UNCOMMITTED_BATCHES_MAX);
 
     private Disposable reporting = Disposables.disposed();
     private long places;
@@ -163,23 +176,14 @@ final class EntryQueue {
             List<Waiting> batch, BlockingQueue<Waiting> source, @Nullable Instant watermark) {
         try {
             var outcomes = batches.send(kind, batch, watermark);
-            var next = outcomes.iterator();
-            List<Runnable> answers = new ArrayList<>();
-            for (var waiting : batch) {
-                var outcome = next.next();
-                if (outcome instanceof EntryOutcome.Again(var after, var waitsFor)) {
-                    repeat(waiting, after, waitsFor);
-                } else {
-                    decided(waiting);
-                    answers.add(() -> waiting.outcome().complete(outcome));
-                }
+            var pending = apply(batch, outcomes.atOnce());
+            if (!pending.isEmpty()) {
+                applyAfterCommit(pending, outcomes.afterCommit());
             }
-            // The next batch does not wait until these answers are written.
-            answering.execute(() -> answers.forEach(Runnable::run));
             // The oldest entry still waits for a draw, so another gateway or instance has to go on
             // first.
-            if (!outcomes.isEmpty()
-                    && outcomes.getFirst() instanceof EntryOutcome.Again(var after, var waitsFor)
+            if (!batch.isEmpty()
+                    && outcomes.atOnce().getFirst() instanceof EntryOutcome.Again(var after, var waitsFor)
                     && waitsFor == EntryOutcome.Wait.DRAW) {
                 LockSupport.parkNanos(after.toNanos());
             }
@@ -189,14 +193,52 @@ final class EntryQueue {
             if (e.getCause() instanceof TimeoutException) {
                 source.drainTo(batch);
             }
-            if (!(e instanceof CallNotPermittedException)) {
-                log.atWarn()
-                        .addKeyValue("entries", batch.size())
-                        .addKeyValue("reason", e.toString())
-                        .log("no response to entries");
-            }
-            batch.forEach(waiting -> waiting.outcome().complete(EntryOutcome.unavailable()));
+            fail(batch, e);
         }
+    }
+
+    /// Answers or repeats the entries, and returns those that wait for their commit.
+    private List<Waiting> apply(List<Waiting> batch, List<EntryOutcome> outcomes) {
+        var next = outcomes.iterator();
+        List<Waiting> pending = new ArrayList<>();
+        List<Runnable> answers = new ArrayList<>();
+        for (var waiting : batch) {
+            switch (next.next()) {
+                case EntryOutcome.Pending _ -> pending.add(waiting);
+                case EntryOutcome.Again(var after, var waitsFor) ->
+                        repeat(waiting, after, waitsFor);
+                case EntryOutcome outcome -> {
+                    decided(waiting);
+                    answers.add(() -> waiting.outcome().complete(outcome));
+                }
+            }
+        }
+        // The next batch does not wait until these answers are written.
+        answering.execute(() -> answers.forEach(Runnable::run));
+        return pending;
+    }
+
+    /// Returns at once, unless too many commits are under way.
+    private void applyAfterCommit(List<Waiting> pending, Mono<List<EntryOutcome>> outcomes) {
+        long place = pending.getFirst().place;
+        uncommitted.add(place);
+        outcomes.doOnTerminate(() -> {
+                    uncommitted.remove(place);
+                    commits.release();
+                })
+                .doOnNext(it -> apply(pending, it))
+                .subscribe(null, e -> fail(pending, e));
+        commits.acquireUninterruptibly();
+    }
+
+    private static void fail(List<Waiting> batch, Throwable cause) {
+        if (!(cause instanceof CallNotPermittedException)) {
+            log.atWarn()
+                    .addKeyValue("entries", batch.size())
+                    .addKeyValue("reason", cause.toString())
+                    .log("no response to entries");
+        }
+        batch.forEach(waiting -> waiting.outcome().complete(EntryOutcome.unavailable()));
     }
 
     private void repeat(Waiting waiting, Duration after, EntryOutcome.Wait waitsFor) {
@@ -260,9 +302,13 @@ final class EntryQueue {
             queue.add(this);
         }
 
+        /// The time does not count while an earlier entry is being committed, because this one may
+        /// be its repetition, which gets the same answer afterwards.
         private boolean mayBeRepeated() {
             long now = System.nanoTime();
-            repeatedSinceNanos = Objects.requireNonNullElse(repeatedSinceNanos, now);
+            if (repeatedSinceNanos == null || uncommitted.lower(place) != null) {
+                repeatedSinceNanos = now;
+            }
             return now - repeatedSinceNanos <= REPEATED_FOR.toNanos();
         }
     }

@@ -1,5 +1,13 @@
 package com.winemall.gateway.routing;
 
+import reactor.netty.http.client.HttpClientResponse;
+import reactor.netty.ByteBufFlux;
+import reactor.core.publisher.Flux;
+import org.springframework.http.HttpHeaders;
+import org.springframework.core.io.buffer.DefaultDataBufferFactory;
+import org.springframework.core.codec.StringDecoder;
+import org.springframework.core.ResolvableType;
+import java.util.List;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.winemall.settings.ServiceKeys;
@@ -19,6 +27,9 @@ import reactor.netty.http.client.HttpClient;
 @Component
 public class ServiceCalls {
 
+    private static final String LINES_OR_JSON = "application/x-ndjson, application/json";
+
+    private final StringDecoder lineDecoder = StringDecoder.allMimeTypes(List.of("\n"), true);
     private final LoadBalancer instances;
     private final HttpClient http;
     private final ServiceTimeouts timeouts;
@@ -30,6 +41,8 @@ public class ServiceCalls {
         this.http = http;
         this.timeouts = timeouts;
         this.keys = keys;
+        // Like any other answer of a service, a line may have any length.
+        lineDecoder.setMaxInMemorySize(-1);
     }
 
     /// Fails if no instance responds within the timeout of the upstream's profile.
@@ -50,19 +63,53 @@ public class ServiceCalls {
                 Mono.just(body).map(Unpooled::wrappedBuffer));
     }
 
+    /// Like [#post], for a service that may answer in several lines (NDJSON). Each line is a
+    /// response of its own, and has the whole timeout. The circuit breaker sees only the first.
+    ///
+    /// @return completes with the first line, and gives all lines to each subscriber
+    public Mono<Flux<Response>> postForLines(Upstream upstream, String path, byte[] body) {
+        var client = client(Map.of(HttpHeaders.ACCEPT, LINES_OR_JSON));
+        return instances.call(
+                upstream,
+                address -> {
+                    var lines =
+                            client.post()
+                                    .uri(URI.create(address + path))
+                                    .send(Mono.just(body).map(Unpooled::wrappedBuffer))
+                                    .response(this::linesOf)
+                                    .timeout(timeouts.of(upstream.profile()))
+                                    .cache();
+                    return lines.next().thenReturn(lines);
+                });
+    }
+
+    private Flux<Response> linesOf(HttpClientResponse response, ByteBufFlux content) {
+        return lineDecoder
+                .decode(
+                        content.asByteArray().map(DefaultDataBufferFactory.sharedInstance::wrap),
+                        ResolvableType.NONE,
+                        null,
+                        null)
+                .defaultIfEmpty("")
+                .map(line -> new Response(response.status().code(), line));
+    }
+
+    private HttpClient client(Map<String, String> headers) {
+        return http.headers(sent -> {
+            sent.set(HttpHeaderNames.ACCEPT, HttpHeaderValues.APPLICATION_JSON);
+            sent.set(HttpHeaderNames.CONTENT_TYPE, HttpHeaderValues.APPLICATION_JSON);
+            headers.forEach(sent::set);
+            sent.set(ServiceKeys.HEADER, keys.sent());
+        });
+    }
+
     private Mono<Response> call(
             Upstream upstream,
             HttpMethod method,
             String path,
             Map<String, String> headers,
             Mono<ByteBuf> body) {
-        var client =
-                http.headers(sent -> {
-                    sent.set(HttpHeaderNames.ACCEPT, HttpHeaderValues.APPLICATION_JSON);
-                    sent.set(HttpHeaderNames.CONTENT_TYPE, HttpHeaderValues.APPLICATION_JSON);
-                    headers.forEach(sent::set);
-                    sent.set(ServiceKeys.HEADER, keys.sent());
-                });
+        var client = client(headers);
         return instances.call(
                 upstream,
                 address ->

@@ -1,5 +1,8 @@
 package com.winemall.firstcome;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.util.concurrent.CompletableFuture;
 import static com.winemall.firstcome.TestPools.TIMEOUT;
 import static com.winemall.firstcome.TestPools.arrival;
 import static com.winemall.firstcome.TestPools.crowd;
@@ -354,6 +357,48 @@ class AdmissionServiceIT {
                         it -> it instanceof AdmissionAttempt.Decided(AdmissionResult.Admitted _));
 
         await().atMost(TIMEOUT).until(() -> pools.find(pool).orElseThrow().free() == 5);
+        assertNoDrift(pool);
+    }
+
+    /// Random batches, in which people click more than once, are decided while no commit can end.
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4, 5})
+    void refusals_wait_for_no_commit_and_the_winners_keep_their_order(int seed) {
+        var random = new Random(seed);
+        int units = 1 + random.nextInt(10);
+        var pool = open(terms(units));
+        await().atMost(TIMEOUT).until(() -> scripts.read(pool).state(), "OPEN"::equals);
+        var people = TestPools.people(40);
+        var clicks = random.ints(80, 0, people.size()).mapToObj(people::get).toList();
+        var winners = clicks.stream().distinct().limit(units).toList();
+        List<CompletableFuture<AdmissionAttempt>> attempts = new ArrayList<>();
+
+        transaction.executeWithoutResult(_ -> {
+            rows.lock(List.of(pool));
+            clicks.stream()
+                    .map(person -> arrival(person, "click", 1))
+                    .gather(Gatherers.windowFixed(2 + random.nextInt(15)))
+                    .forEach(batch -> attempts.addAll(service.attemptAsync(pool, batch)));
+            for (int i = 0; i < clicks.size(); i++) {
+                if (winners.contains(clicks.get(i))) {
+                    assertThat(attempts.get(i).getNow(null) instanceof AdmissionAttempt.Decided)
+                            .as("a winner is answered before the commit")
+                            .isFalse();
+                } else {
+                    assertThat(attempts.get(i))
+                            .isCompletedWithValue(
+                                    new AdmissionAttempt.Decided(new AdmissionResult.SoldOut()));
+                }
+            }
+        });
+
+        for (var winner : winners) {
+            var first = (AdmissionAttempt.Decided) attempts.get(clicks.indexOf(winner)).join();
+            var admission = ((AdmissionResult.Admitted) first.result()).admission();
+            assertThat(admission.number()).isEqualTo(winners.indexOf(winner) + 1);
+            assertThat(decide(service, pool, arrival(winner, "click", 1)))
+                    .isEqualTo(new AdmissionResult.Admitted(admission, true));
+        }
         assertNoDrift(pool);
     }
 

@@ -75,14 +75,14 @@ final class TestPools {
     /// turn.
     static AdmissionResult decide(AdmissionService service, UUID pool, Arrival arrival) {
         long patienceMillis = 2_000;
-        var attempt = service.attempt(pool, List.of(arrival)).getFirst();
+        var attempt = service.attemptAsync(pool, List.of(arrival)).getFirst().join();
         while (attempt instanceof AdmissionAttempt.Again(var after, var waitsFor)
                 && patienceMillis > 0) {
             LockSupport.parkNanos(after.toNanos());
             patienceMillis -= waitsFor == AdmissionAttempt.Wait.TURN ? after.toMillis() : 0;
             attempt =
-                    service.attempt(pool, List.of(arrival.withReference(UUID.randomUUID())))
-                            .getFirst();
+                    service.attemptAsync(pool, List.of(arrival.withReference(UUID.randomUUID())))
+.getFirst().join();
         }
         return attempt instanceof AdmissionAttempt.Decided(var result)
                 ? result

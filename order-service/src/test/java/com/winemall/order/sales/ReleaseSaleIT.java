@@ -596,6 +596,33 @@ class ReleaseSaleIT {
     }
 
     @Test
+    void a_refusal_is_sent_before_the_commit_of_its_batch_and_an_admission_after_it(
+            @Autowired TransactionOperations transaction) {
+        var event = openedInRedis(plan().quantity(1));
+        var entries = Stream.generate(() -> batched(event, newGuest().token())).limit(2).toList();
+        var body = JSON.writeValueAsString(Map.of("entries", entries));
+
+        var afterCommit =
+                transaction.execute(_ -> {
+                    jdbc.sql("select 1 from pool where pool_id = ? for update")
+                            .param(event.value())
+                            .query()
+                            .singleRow();
+                    var lines = visitor.asService().postForLines("/batches/entries", body);
+                    var atOnce = JSON.readTree(lines.next());
+                    assertThat(atOnce.at("/replies/0")).hasToString("{}");
+                    assertThat(atOnce.at("/replies/1/response/body").asString())
+                            .contains("SOLD_OUT");
+                    return lines;
+                });
+
+        assertThat(JSON.readTree(afterCommit.next()).get("replies"))
+                .extracting(it -> it.at("/response/status").asInt())
+                .containsExactly(201);
+        assertThat(awaitPlaced(1, event)).hasSize(1);
+    }
+
+    @Test
     void an_entry_that_throws_fails_alone() {
         var event = openedInRedis(plan().quantity(5));
         var unlucky = newGuest();

@@ -1,5 +1,9 @@
 package com.winemall.firstcome.admission;
 
+import io.opentelemetry.context.Context;
+import java.util.stream.IntStream;
+import java.util.concurrent.Executor;
+import java.util.concurrent.CompletableFuture;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.winemall.firstcome.pool.Admission;
@@ -60,6 +64,7 @@ public class AdmissionService {
     private static final Duration ATTEMPT_DELAY = Duration.ofMillis(20);
     private static final Duration DRAW_DELAY = Duration.ofMillis(50);
     private static final Duration DELAY_MAX = Duration.ofMillis(100);
+    private static final Executor VIRTUAL_THREADS = Thread::startVirtualThread;
 
     private final Lots lots;
     private final Watermarks watermarks;
@@ -111,16 +116,51 @@ public class AdmissionService {
     /// @param arrivals a few hundred at most, because Redis does nothing else while it decides them
     /// @return one for each arrival
     public List<AdmissionAttempt> attempt(UUID poolId, List<Arrival> arrivals) {
+        return arrivals.isEmpty() ? List.of() : store(poolId, arrivals, enter(poolId, arrivals));
+    }
+
+    /// Like [#attempt], but returns as soon as Redis has decided. The attempts that depend on no
+    /// commit, such as refusals, are complete by then. The others complete after their commit, or
+    /// with its exception.
+    public List<CompletableFuture<AdmissionAttempt>> attemptAsync(
+            UUID poolId, List<Arrival> arrivals) {
         if (arrivals.isEmpty()) {
             return List.of();
         }
-        var entered =
-                scripts.enter(
-                        poolId,
-                        arrivals,
-                        watermarks.earliest(),
-                        person -> lotteries.lotOf(poolId, person),
-                        this::newTicket);
+        var entered = enter(poolId, arrivals);
+        // Redis decides no arrival until a draw is stored, so all of them wait for its commit.
+        if (entered.entries().isEmpty() || !entered.ofDraw().isEmpty()) {
+            return store(poolId, arrivals, entered).stream()
+                    .map(CompletableFuture::completedFuture)
+                    .toList();
+        }
+        var stored =
+                CompletableFuture.supplyAsync(
+                        () -> store(poolId, arrivals, entered),
+                        Context.current().wrap(VIRTUAL_THREADS));
+        return IntStream.range(0, arrivals.size())
+                .mapToObj(i -> {
+                    var reply = entered.replies().get(i);
+                    return reply.hasEntry(1) || reply.text(0).equals(UNWRITTEN)
+                            ? stored.thenApply(attempts -> attempts.get(i))
+                            : CompletableFuture.completedFuture(
+                                    attempt(reply, arrivals.get(i).person(), Map.of()));
+                })
+                .toList();
+    }
+
+    private PoolScripts.Entered enter(UUID poolId, List<Arrival> arrivals) {
+        return scripts.enter(
+                poolId,
+                arrivals,
+                watermarks.earliest(),
+                person -> lotteries.lotOf(poolId, person),
+                this::newTicket);
+    }
+
+    /// Commits what Redis has decided about these arrivals.
+    private List<AdmissionAttempt> store(
+            UUID poolId, List<Arrival> arrivals, PoolScripts.Entered entered) {
         var entries = entered.entries();
         var refusals = writer.write(entries);
 

@@ -1,5 +1,7 @@
 package com.winemall.firstcome.batches;
 
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletableFuture;
 import com.winemall.firstcome.pool.AdmissionAttempt;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
@@ -34,10 +36,11 @@ public interface EntryApi<C> {
         return true;
     }
 
-    /// Decides about the checked entries of one pool, in their order.
+    /// Decides about the checked entries of one pool, in their order. When it returns, no later
+    /// entry can overtake them.
     ///
-    /// @return one decision for each command
-    List<Decision> decide(UUID poolId, List<C> commands);
+    /// @return one decision for each command; it is incomplete while its commit is under way
+    List<CompletableFuture<Decision>> decide(UUID poolId, List<C> commands);
 
     /// Decides an entry that did not come through a gateway as a batch of one, and repeats it as a
     /// gateway would.
@@ -46,7 +49,7 @@ public interface EntryApi<C> {
     default ResponseEntity<?> answerAlone(UUID poolId, C command) {
         var waited = Duration.ZERO;
         while (waited.compareTo(PATIENCE) < 0) {
-            switch (decide(poolId, List.of(command)).getFirst()) {
+            switch (Decision.await(decide(poolId, List.of(command)).getFirst())) {
                 case Decision.Answer(var response) -> {
                     return response.get();
                 }
@@ -68,5 +71,25 @@ public interface EntryApi<C> {
 
         /// The gateway sends the entry again after this time.
         record Again(Duration after, AdmissionAttempt.Wait waitsFor) implements Decision {}
+
+        static Decision refusal(ProblemException problem) {
+            return new Answer(() -> {
+                throw problem;
+            });
+        }
+
+        /// Wraps decisions that wait for no commit.
+        static List<CompletableFuture<Decision>> completed(List<Decision> decisions) {
+            return decisions.stream().map(CompletableFuture::completedFuture).toList();
+        }
+
+        /// Waits for the commit of a decision, and throws the exception with which it has failed.
+        static Decision await(CompletableFuture<Decision> decision) {
+            try {
+                return decision.join();
+            } catch (CompletionException e) {
+                throw e.getCause() instanceof RuntimeException cause ? cause : e;
+            }
+        }
     }
 }

@@ -1,5 +1,14 @@
 package com.winemall.firstcome.batches;
 
+import java.util.stream.IntStream;
+import static org.springframework.http.MediaType.APPLICATION_NDJSON_VALUE;
+import static org.springframework.http.MediaType.APPLICATION_JSON_VALUE;
+import org.springframework.http.HttpHeaders;
+import jakarta.servlet.http.HttpServletResponse;
+import jakarta.servlet.http.HttpServletRequest;
+import java.io.IOException;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import java.util.concurrent.CompletableFuture;
 import com.winemall.firstcome.admission.EntryWriter;
 import com.winemall.firstcome.batches.EntryApi.Decision;
 import com.winemall.firstcome.pool.AdmissionAttempt;
@@ -50,13 +59,39 @@ public class EntryBatches {
         this.rush = rush;
     }
 
-    /// Returns when all admissions of the batch are committed.
-    public <C> Replies answer(Batch batch, EntryApi<C> api) {
+    /// Writes the [Replies] to a batch, and returns when all its admissions are committed. A
+    /// gateway that accepts NDJSON first gets a line with the replies that wait for no commit, and
+    /// can then send its next batch. Gateways of version 1.0.0 get all replies together.
+    public <C> void answer(
+            Batch batch, EntryApi<C> api, HttpServletRequest request, HttpServletResponse response)
+            throws IOException {
         if (batch.watermark() != null) {
             report(batch.watermark());
         }
         rush.observe(batch.entries().size(), WINNERS_SAGAS);
-        return replies(batch, api);
+        var run = new Run<>(api);
+        var slots = run.decide(batch);
+        boolean isInLines =
+                Objects.toString(request.getHeader(HttpHeaders.ACCEPT), "")
+                        .contains(APPLICATION_NDJSON_VALUE);
+        response.setContentType(isInLines ? APPLICATION_NDJSON_VALUE : APPLICATION_JSON_VALUE);
+        if (isInLines && !slots.stream().allMatch(Slot::isDecided)) {
+            var first = run.replies(slots);
+            writeLine(first, response);
+            response.flushBuffer();
+            slots =
+                    IntStream.range(0, slots.size())
+                            .filter(i -> first.replies().get(i).equals(Reply.PENDING))
+                            .mapToObj(slots::get)
+                            .toList();
+        }
+        slots.forEach(Slot::awaitCommit);
+        writeLine(run.replies(slots), response);
+    }
+
+    private void writeLine(Replies replies, HttpServletResponse response) throws IOException {
+        response.getOutputStream().write(json.writeValueAsBytes(replies));
+        response.getOutputStream().write('\n');
     }
 
     /// While Redis is down, the entries that need it fail by themselves, and the others go on.
@@ -68,19 +103,6 @@ public class EntryBatches {
         }
     }
 
-    private <C> Replies replies(Batch batch, EntryApi<C> api) {
-        var run = new Run<>(api);
-        var slots = batch.entries().parallelStream().map(run::check).toList();
-        if (batch.watermark() != null) {
-            slots.forEach(run::setAsideUnlessFirstCome);
-        }
-        slots.stream()
-                .filter(slot -> slot.decision == null)
-                .collect(Collectors.groupingBy(slot -> idOf(slot.poolId)))
-                .forEach(run::decide);
-        return new Replies(slots.parallelStream().map(run::reply).toList());
-    }
-
     /// The work on one batch.
     private final class Run<C> {
 
@@ -89,8 +111,23 @@ public class EntryBatches {
         /// Most of a crowd gets the same refusal, which is encoded once.
         private final Map<Refusal, Reply> refusals = new ConcurrentHashMap<>();
 
+        /// All entries of a commit fail with the same exception, which is logged once.
+        private final Map<RuntimeException, ProblemException> failures = new ConcurrentHashMap<>();
+
         Run(EntryApi<C> api) {
             this.api = api;
+        }
+
+        List<Slot<C>> decide(Batch batch) {
+            var slots = batch.entries().parallelStream().map(this::check).toList();
+            if (batch.watermark() != null) {
+                slots.forEach(this::setAsideUnlessFirstCome);
+            }
+            slots.stream()
+                    .filter(slot -> slot.decision == null)
+                    .collect(Collectors.groupingBy(slot -> idOf(slot.poolId)))
+                    .forEach(this::decide);
+            return slots;
         }
 
         Slot<C> check(BatchedEntry entry) {
@@ -109,7 +146,7 @@ public class EntryBatches {
 
         void setAsideUnlessFirstCome(Slot<C> slot) {
             if (slot.command != null && !api.isFirstCome(slot.command)) {
-                slot.decision = new Decision.Again(Duration.ZERO, AdmissionAttempt.Wait.SIDE_BATCH);
+                slot.decision = completedFuture(new Decision.Again(Duration.ZERO, AdmissionAttempt.Wait.SIDE_BATCH));
             }
         }
 
@@ -131,15 +168,25 @@ public class EntryBatches {
             }
         }
 
+        Replies replies(List<Slot<C>> slots) {
+            return new Replies(
+                    slots.parallelStream()
+                            .map(slot -> slot.isDecided() ? reply(slot) : Reply.PENDING)
+                            .toList());
+        }
+
         Reply reply(Slot<C> slot) {
             try {
-                return switch (Objects.requireNonNull(slot.decision)) {
+                return switch (Decision.await(Objects.requireNonNull(slot.decision))) {
                     case Decision.Again(var after, var waitsFor) ->
                             new Reply(null, after.toMillis(), waitsFor);
                     case Decision.Answer(var response) -> encoded(response.get());
                 };
             } catch (RuntimeException e) {
-                var problem = problemOf(e, slot.poolId);
+                var problem =
+                        e instanceof ProblemException refusal
+                                ? refusal
+                                : failures.computeIfAbsent(e, _ -> problemOf(e, slot.poolId));
                 return refusals.computeIfAbsent(
                         new Refusal(
                                 slot.poolId,
@@ -165,10 +212,8 @@ public class EntryBatches {
         }
     }
 
-    private static Decision refusal(ProblemException problem) {
-        return new Decision.Answer(() -> {
-            throw problem;
-        });
+    private static CompletableFuture<Decision> refusal(ProblemException problem) {
+        return completedFuture(Decision.refusal(problem));
     }
 
     /// The body of a repeated idempotent request is the stored JSON string, which must not be
@@ -206,10 +251,19 @@ public class EntryBatches {
     private static final class Slot<C> {
         final String poolId;
         @Nullable C command;
-        @Nullable Decision decision;
+        @Nullable CompletableFuture<Decision> decision;
 
         Slot(String poolId) {
             this.poolId = poolId;
+        }
+
+        boolean isDecided() {
+            return decision != null && decision.isDone();
+        }
+
+        /// Does not throw, because a failure becomes the entry's reply.
+        void awaitCommit() {
+            Objects.requireNonNull(decision).handle((_, _) -> this).join();
         }
     }
 
@@ -226,7 +280,7 @@ public class EntryBatches {
     /// @param watermark absent if no first-come entries wait behind this batch
     public record Batch(List<BatchedEntry> entries, Watermarks.@Nullable Watermark watermark) {}
 
-    /// @param replies one for each entry
+    /// @param replies one for each entry; in a second line, one for each that was [Reply#PENDING]
     public record Replies(List<Reply> replies) {}
 
     /// Has either a response or the other two fields.
@@ -236,7 +290,11 @@ public class EntryBatches {
     public record Reply(
             @Nullable Response response,
             @Nullable Long againAfter,
-            AdmissionAttempt.@Nullable Wait waitsFor) {}
+            AdmissionAttempt.@Nullable Wait waitsFor) {
+
+        /// Stands for the reply of an entry whose commit is under way.
+        static final Reply PENDING = new Reply(null, null, null);
+    }
 
     /// The response for the customer.
     ///

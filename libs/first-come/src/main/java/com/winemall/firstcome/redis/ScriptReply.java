@@ -34,7 +34,7 @@ public record ScriptReply(UUID poolId, List<?> items) {
         return Long.parseLong(text(i));
     }
 
-    boolean hasEntry(int i) {
+    public boolean hasEntry(int i) {
         return i < items.size() && items.get(i) instanceof List;
     }
 

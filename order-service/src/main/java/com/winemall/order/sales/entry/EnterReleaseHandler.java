@@ -1,5 +1,6 @@
 package com.winemall.order.sales.entry;
 
+import java.util.concurrent.CompletableFuture;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.SaleId;
@@ -56,17 +57,20 @@ public class EnterReleaseHandler {
 
     /// Decides about entries of one release together, in their order.
     ///
-    /// @return one for each entry; empty if its customer is not eligible
-    public List<Optional<AdmissionAttempt>> handleAll(SaleId release, List<EnterSale> entries) {
+    /// @return one for each entry; empty if its customer is not eligible. The attempt of a
+    ///   customer who gets something completes after its commit.
+    public List<Optional<CompletableFuture<AdmissionAttempt>>> handleAll(
+            SaleId release, List<EnterSale> entries) {
         var isForPool = forPool(entries);
         var arrivals = entries.stream().filter(isForPool).map(this::arrival).toList();
-        var attempts = admissions.attempt(release.value(), arrivals).iterator();
+        var attempts = admissions.attemptAsync(release.value(), arrivals).iterator();
         return entries.stream()
                 .map(entry ->
                         isForPool.test(entry)
-                                ? Optional.of(told(entry, attempts.next()))
+                                ? Optional.of(attempts.next().thenApply(it -> told(entry, it)))
                                 : refuse(entry)
-                                        .<AdmissionAttempt>map(AdmissionAttempt.Decided::new))
+                                        .<AdmissionAttempt>map(AdmissionAttempt.Decided::new)
+                                        .map(CompletableFuture::completedFuture))
                 .toList();
     }
 

@@ -1,5 +1,8 @@
 package com.winemall.order.sales.web;
 
+import jakarta.servlet.http.HttpServletResponse;
+import jakarta.servlet.http.HttpServletRequest;
+import java.io.IOException;
 import com.winemall.firstcome.batches.EntryBatches;
 import com.winemall.starter.security.AccessRules;
 import jakarta.annotation.security.RolesAllowed;
@@ -22,7 +25,7 @@ class EntryBatchController {
 
     @RolesAllowed(AccessRules.SERVICE)
     @PostMapping("/batches/entries")
-    EntryBatches.Replies enter(@RequestBody EntryBatches.Batch batch) {
-        return batches.answer(batch, entries);
+    void enter(@RequestBody EntryBatches.Batch batch, HttpServletRequest request, HttpServletResponse response) throws IOException {
+        batches.answer(batch, entries, request, response);
     }
 }

@@ -1,5 +1,7 @@
 package com.winemall.order.sales.web;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import java.util.concurrent.CompletableFuture;
 import com.winemall.contracts.SaleId;
 import com.winemall.firstcome.batches.BatchedEntry;
 import com.winemall.firstcome.batches.EntryApi;
@@ -163,11 +165,11 @@ class SaleEntries implements EntryApi<EnterSale> {
     }
 
     @Override
-    public List<Decision> decide(UUID poolId, List<EnterSale> entries) {
+    public List<CompletableFuture<Decision>> decide(UUID poolId, List<EnterSale> entries) {
         return switch (entries.getFirst().sale().kind()) {
             case RELEASE -> enterRelease(poolId, entries);
-            case ALLOCATION -> allocations.enter(entries);
-            case BALLOT -> ballots.enter(entries);
+            case ALLOCATION -> Decision.completed(allocations.enter(entries));
+            case BALLOT -> Decision.completed(ballots.enter(entries));
         };
     }
 
@@ -178,20 +180,18 @@ class SaleEntries implements EntryApi<EnterSale> {
         return entry.sale().isRelease();
     }
 
-    private List<Decision> enterRelease(UUID poolId, List<EnterSale> entries) {
+    private List<CompletableFuture<Decision>> enterRelease(UUID poolId, List<EnterSale> entries) {
         var attempts = entering.handleAll(new SaleId(poolId), entries).iterator();
         return entries.stream()
-                .map(entry -> decision(entry, attempts.next().orElse(null)))
+                .map(entry ->
+                        attempts.next()
+                                .map(attempt -> attempt.thenApply(it -> decision(entry, it)))
+                                .orElseGet(() -> completedFuture(Decision.refusal(ineligible()))))
                 .toList();
     }
 
-    /// @param attempt null if the customer is not eligible
-    private Decision decision(EnterSale entry, @Nullable AdmissionAttempt attempt) {
+    private Decision decision(EnterSale entry, AdmissionAttempt attempt) {
         return switch (attempt) {
-            case null ->
-                    new Decision.Answer(() -> {
-                        throw ineligible();
-                    });
             case AdmissionAttempt.Again(var after, var waitsFor) ->
                     new Decision.Again(after, waitsFor);
             case AdmissionAttempt.Decided(var result) ->
