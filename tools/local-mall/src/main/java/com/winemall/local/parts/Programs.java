@@ -25,54 +25,6 @@ final class Programs {
     /// short, because `down` waits for it.
     private static final String DRAIN = "500ms";
 
-    /// Unused memory is returned to the machine. New classes and compiled code cause no full
-    /// garbage collections, which took a third to half a second each.
-    static final List<String> SMALL_JVM =
-            List.of(
-                    "-XX:+UseSerialGC",
-                    "-XX:MetaspaceSize=384m",
-                    "-XX:SweeperThreshold=70",
-                    "-XX:+UseCompactObjectHeaders",
-                    "-Xss512k",
-                    "-XX:TrimNativeHeapInterval=5000",
-                    "-XX:-UsePerfData",
-                    "-XX:+ExitOnOutOfMemoryError",
-                    // The JVM also exits without direct memory (docs/security.md).
-                    "-XX:+UnlockDiagnosticVMOptions",
-                    "-XX:AbortVMOnException=MemoryError",
-                    "-XX:-CreateCoredumpOnCrash",
-                    "--enable-native-access=ALL-UNNAMED",
-                    "--sun-misc-unsafe-memory-access=allow");
-
-    /// About twice the JVM's thresholds. Much code passes those during a start, and is hardly run
-    /// again.
-    private static final List<String> OPTIMISE_LESS =
-            List.of(
-                    "-XX:Tier4InvocationThreshold=10000",
-                    "-XX:Tier4MinInvocationThreshold=2000",
-                    "-XX:Tier4CompileThreshold=40000");
-
-    /// With the JVM's defaults, the optimising compiler has not caught up with seven services after
-    /// 30,000 orders on two cores. Smaller units are compiled several times sooner.
-    private static final List<String> INLINE_LESS =
-            List.of("-XX:MaxInlineLevel=4", "-XX:FreqInlineSize=80", "-XX:InlineSmallCode=700");
-
-    /// For the heap and the compiled code. Only Linux has this option.
-    private static final List<String> HUGE_PAGES =
-            System.getProperty("os.name").equals("Linux")
-                    ? List.of("-XX:+UseTransparentHugePages")
-                    : List.of();
-
-    /// Virtual threads get as many carrier threads as there are processors. If few processors are
-    /// shared with the gateway's event loops, the compilers and other programs, the services then
-    /// get a small share, and their requests hold database connections while they wait to be run.
-    private static final String MORE_CARRIERS =
-            "-Djdk.virtualThreadScheduler.parallelism="
-                    + Math.max(6, Runtime.getRuntime().availableProcessors());
-
-    /// For JVMs in which optimising the code would cost more CPU and memory than it saves.
-    private static final String COMPILE_ONCE = "-XX:TieredStopAtLevel=1";
-
     private final MallHome home;
     private final Settings settings;
     private final boolean usesStartCaches;
@@ -148,7 +100,7 @@ final class Programs {
 
     /// The command that runs a small program of this module.
     List<String> local(String mainClass, String... arguments) {
-        var command = options(heap(8, 16, 64), ownClassPath(), COMPILE_ONCE);
+        var command = options("local-mall", heap(8, 16, 64), ownClassPath());
         command.add(mainClass);
         command.addAll(List.of(arguments));
         return command;
@@ -176,31 +128,15 @@ final class Programs {
     }
 
     private List<String> allInOneOptions() {
-        var options = options(heap(192, 448, 1280), app(ALL_IN_ONE).classPath());
-        var directives = home.project().resolve("tools/local-mall/compiler-directives.json");
-        options.addAll(0, OPTIMISE_LESS);
-        options.addAll(0, INLINE_LESS);
-        options.addAll(0, HUGE_PAGES);
-        options.addFirst(MORE_CARRIERS);
-        options.addAll(
-                0,
-                List.of(
-                        "-XX:+UnlockDiagnosticVMOptions",
-                        "-XX:CompilerDirectivesFile=" + directives));
-        // With fewer than four processors the JVM has one thread that optimises code. Under load it
-        // would need five minutes for that of all services.
-        if (hasFewProcessors()) {
-            options.addFirst("-XX:CICompilerCount=3");
-        }
-        return options;
+        return options("all-in-one", heap(192, 448, 1280), app(ALL_IN_ONE).classPath());
     }
 
-    private static List<String> kafkaOptions() {
-        return options(heap(24, 72, 192), ownClassPath(), COMPILE_ONCE);
+    private List<String> kafkaOptions() {
+        return options("kafka", heap(24, 72, 192), ownClassPath());
     }
 
     private List<String> simulatorsOptions() {
-        return options(heap(12, 32, 128), app(SIMULATORS).classPath(), COMPILE_ONCE, MORE_CARRIERS);
+        return options("simulators", heap(12, 32, 128), app(SIMULATORS).classPath());
     }
 
     List<String> allInOneSettings() {
@@ -221,11 +157,7 @@ final class Programs {
 
     List<String> service(MallService service, int instance) {
         var app = app(service.id);
-        var command = options(List.of("-Xmx" + service.heapMegabytes + "m"), app.classPath());
-        command.add(MORE_CARRIERS);
-        // Seven optimising compilers would take few processors for many minutes, during which the
-        // code is slowed down by collecting profiles for them.
-        command.addAll(hasFewProcessors() ? List.of(COMPILE_ONCE) : INLINE_LESS);
+        var command = options(service.id, List.of("-Xmx" + service.heapMegabytes + "m"), app.classPath());
         command.add(app.mainClass());
         command.add("--server.port=" + port(service, instance));
         command.add("--winemall.metrics.port=" + MallService.gatewayMetricsPort(instance));
@@ -283,10 +215,6 @@ final class Programs {
                 module, _ -> ServiceApp.of(home, module, isRunning.test(module)));
     }
 
-    private static boolean hasFewProcessors() {
-        return Runtime.getRuntime().availableProcessors() < 4;
-    }
-
     private static String ownClassPath() {
         return System.getProperty("java.class.path");
     }
@@ -299,17 +227,34 @@ final class Programs {
     private static List<String> heap(int young, int initial, int max) {
         return List.of(
                 "-Xmn" + young + "m",
-                "-XX:SurvivorRatio=5",
-                "-XX:TargetSurvivorRatio=90",
                 "-Xms" + initial + "m",
                 "-Xmx" + max + "m");
     }
 
-    private static List<String> options(List<String> heap, String classPath, String... more) {
-        List<String> options = new ArrayList<>(SMALL_JVM);
+    private List<String> options(String program, List<String> heap, String classPath) {
+        List<String> options = new ArrayList<>(optionsOfImage(home.project(), program));
         options.addAll(heap);
-        options.addAll(List.of(more));
         options.addAll(List.of("-cp", classPath));
         return options;
+    }
+
+    /// Returns the options with which an image would start this program on this machine.
+    static List<String> optionsOfImage(Path project, String program) {
+        var script = project.resolve("deploy/images/jvm-options").toAbsolutePath().normalize();
+        try {
+            var process =
+                    new ProcessBuilder(script.toString(), program)
+                            .redirectError(Redirect.INHERIT)
+                            .start();
+            try (var output = process.inputReader()) {
+                var options = output.lines().toList();
+                if (process.onExit().join().exitValue() != 0) {
+                    throw new IllegalStateException(script + " has failed");
+                }
+                return options;
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(script + " cannot be run", e);
+        }
     }
 }

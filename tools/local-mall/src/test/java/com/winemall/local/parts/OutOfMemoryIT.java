@@ -1,5 +1,7 @@
 package com.winemall.local.parts;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.ByteBuffer;
@@ -14,17 +16,10 @@ class OutOfMemoryIT {
 
     @TempDir Path directory;
 
-    @Test
-    void a_process_of_the_local_mall_exits_without_direct_memory() throws Exception {
-        assertExitsWith(Programs.SMALL_JVM);
-    }
-
-    @Test
-    void the_process_of_an_image_exits_without_direct_memory() throws Exception {
-        assertExitsWith(List.of("@" + Path.of("../../deploy/images/jvm.options").toAbsolutePath()));
-    }
-
-    private void assertExitsWith(List<String> options) throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"all-in-one", "gateway", "simulators"})
+    void a_program_exits_without_direct_memory(String program) throws Exception {
+        var options = Programs.optionsOfImage(Path.of("../.."), program);
         var classes =
                 Path.of(Program.class.getProtectionDomain().getCodeSource().getLocation().toURI());
         List<String> command = new ArrayList<>(options);
