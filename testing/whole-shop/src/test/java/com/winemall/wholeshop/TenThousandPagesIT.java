@@ -13,9 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// `./mall bench release --lead 140` as a test. The pages arrive within two minutes, so that all of
-/// them are open at the click on a slow machine, too. Whether one minute is enough for them is a
-/// question of speed, which the benchmark answers.
+/// `./mall bench release` as a test.
 @Tag("nightly")
 @Tag("crowd")
 @Tag(OpenMall.ONE_PROCESS)
@@ -28,7 +26,7 @@ class TenThousandPagesIT {
         var gateway = URI.create("http://127.0.0.1:8080");
         var bench =
                 new CrowdBench(MALL.parts(), List.of(gateway), MALL.client(), MALL.admin(), OUT);
-        var visitors = new Visitors(10_000, Duration.ofSeconds(140), 95, 5);
+        var visitors = Visitors.returning(10_000);
 
         assertThat(bench.run(bench.plan(Sale.Kind.RELEASE, 1, visitors), false)).isTrue();
         MALL.auditHolds();

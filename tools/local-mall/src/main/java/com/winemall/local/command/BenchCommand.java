@@ -1,5 +1,6 @@
 package com.winemall.local.command;
 
+import java.net.URI;
 import com.winemall.local.bench.Bench;
 import com.winemall.local.bench.CrowdBench;
 import com.winemall.local.bench.Load;
@@ -142,10 +143,15 @@ public final class BenchCommand implements Callable<Integer> {
                     "--refreshes and --passwords are percentages, and at most 100 together");
         }
         var visitors = new Visitors(pages, Duration.ofSeconds(lead), refreshes, passwords);
+        var gateways =
+                context.parts().allServices().stream()
+.filter(it -> it.name().startsWith("gateway") && it.isRunning())
+                        .map(it -> URI.create("http://127.0.0.1:" + it.ports().getFirst()))
+                        .toList();
         var bench =
                 new CrowdBench(
                         context.parts(),
-                        List.of(Addresses.gateway(context.settings())),
+                        gateways,
                         context.mall(),
                         context.adminToken(),
                         spec.commandLine().getOut());
