@@ -3,7 +3,9 @@ package com.winemall.tokens;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jose.JWSVerifier;
 import com.nimbusds.jose.crypto.ECDSASigner;
+import com.nimbusds.jose.crypto.factories.DefaultJWSVerifierFactory;
 import com.nimbusds.jose.jwk.Curve;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
@@ -47,6 +49,30 @@ public final class Es256 {
                     .log("native library of Conscrypt not loaded; using the slower JDK");
             return null;
         }
+    }
+
+    /// Reuses the verifier of the last key. Nimbus would create one for each token, and check each
+    /// time that the key is on its curve.
+    static final class Verifiers extends DefaultJWSVerifierFactory {
+
+        private volatile @Nullable ForKey last;
+
+        Verifiers() {
+            getJCAContext().setProvider(NATIVE);
+        }
+
+        @Override
+        @SuppressWarnings("ReferenceEquality") // `equals` would call the native library
+        public JWSVerifier createJWSVerifier(JWSHeader header, Key key) throws JOSEException {
+            var known = last;
+            if (known == null || known.key() != key) {
+                known = new ForKey(key, super.createJWSVerifier(header, key));
+                last = known;
+            }
+            return known.verifier();
+        }
+
+        private record ForKey(Key key, JWSVerifier verifier) {}
     }
 
     /// It is thread-safe. Keep it, because preparing its key takes longer than a signature.

@@ -20,7 +20,11 @@ import java.security.Key;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.Date;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -46,12 +50,6 @@ public final class TokenDecoder implements JwtDecoder {
 
     private static final Logger log = LoggerFactory.getLogger(TokenDecoder.class);
 
-    private static final int CACHED_TOKENS_MAX = 20_000;
-
-    /// A verified token is cached for as long as an access token is valid. An entry from a page
-    /// that has waited for a release then needs no signature check.
-    private static final Duration TOKEN_CACHE_TIME = Duration.ofMinutes(15);
-
     private static final Duration CLOCK_SKEW = Duration.ofSeconds(10);
 
     private static final Duration KEY_CACHE_TIME = Duration.ofMinutes(15);
@@ -70,13 +68,7 @@ public final class TokenDecoder implements JwtDecoder {
             Caffeine.newBuilder().expireAfterWrite(RECENT_KEY_TIME).executor(Runnable::run).build();
     private final JwtDecoder verifier;
     private final JwtDecoder verifierWithRecentKeys;
-    private final Clock clock;
-    private final Cache<String, Jwt> verified =
-            Caffeine.newBuilder()
-                    .maximumSize(CACHED_TOKENS_MAX)
-                    .expireAfterWrite(TOKEN_CACHE_TIME)
-                    .executor(Runnable::run)
-                    .build();
+    private final TokenCache verified;
 
     /// Fetches the keys when it needs them.
     ///
@@ -97,7 +89,7 @@ public final class TokenDecoder implements JwtDecoder {
                         },
                         clock);
         this.verifierWithRecentKeys = verifier((header, _) -> recentKeysFor(header), clock);
-        this.clock = clock;
+        this.verified = new TokenCache(clock);
     }
 
     @Override
@@ -117,7 +109,7 @@ public final class TokenDecoder implements JwtDecoder {
     }
 
     private Jwt decodeWith(JwtDecoder decoder, String token) {
-        var cached = cached(token);
+        var cached = verified.get(token);
         if (cached != null) {
             return cached;
         }
@@ -125,7 +117,7 @@ public final class TokenDecoder implements JwtDecoder {
             throw new BadJwtException("the token is too long, or is not in base64url");
         }
         var jwt = decoder.decode(token);
-        verified.put(token, jwt);
+        verified.put(jwt);
         return jwt;
     }
 
@@ -147,20 +139,16 @@ public final class TokenDecoder implements JwtDecoder {
         return header.getAlgorithm() + " " + header.getKeyID();
     }
 
-    private @Nullable Jwt cached(String token) {
-        var jwt = verified.getIfPresent(token);
-        return jwt != null
-                        && jwt.getExpiresAt() != null
-                        && clock.instant().isBefore(jwt.getExpiresAt())
-                ? jwt
-                : null;
-    }
-
     /// A token is accepted only in plain base64url, because it is cached and is passed on in calls
     /// that many customers share. The signature covers the spelling of the parts before it.
     static boolean isWellFormed(String token) {
-        if (token.length() > LENGTH_MAX || !token.chars().allMatch(c -> c > ' ' && c <= 'z')) {
+        if (token.length() > LENGTH_MAX) {
             return false;
+        }
+        for (int i = 0; i < token.length(); i++) {
+            if (token.charAt(i) <= ' ' || token.charAt(i) > 'z') {
+                return false;
+            }
         }
         var signature = token.substring(token.lastIndexOf('.') + 1);
         try {
@@ -174,16 +162,27 @@ public final class TokenDecoder implements JwtDecoder {
     private static JwtDecoder verifier(JWSKeySelector<SecurityContext> keys, Clock clock) {
         var processor = new DefaultJWTProcessor<SecurityContext>();
         processor.setJWSKeySelector(keys);
-        processor.getJWSVerifierFactory().getJCAContext().setProvider(Es256.NATIVE);
+        processor.setJWSVerifierFactory(new Es256.Verifiers());
         // Spring's validators check the claims.
         processor.setJWTClaimsSetVerifier((_, _) -> {});
         var timestamps = new JwtTimestampValidator(CLOCK_SKEW);
         timestamps.setAllowEmptyExpiryClaim(false);
         timestamps.setClock(clock);
         var decoder = new NimbusJwtDecoder(processor);
+        // Spring's own converter tries to read the issuer as a URL, and would throw and
+        // catch an exception for each token.
+        decoder.setClaimSetConverter(TokenDecoder::withInstants);
         decoder.setJwtValidator(
                 new DelegatingOAuth2TokenValidator<>(timestamps, new JwtIssuerValidator(ISSUER)));
         return decoder;
+    }
+
+    /// Nimbus has checked the types of the registered claims, and has read their times as dates.
+    private static Map<String, Object> withInstants(Map<String, Object> claims) {
+        var converted = new HashMap<>(claims);
+        converted.values().removeIf(Objects::isNull);
+        converted.replaceAll((_, value) -> value instanceof Date date ? date.toInstant() : value);
+        return converted;
     }
 
     private static JWKSource<SecurityContext> publishedKeys(List<URI> addresses) {

@@ -149,8 +149,12 @@ class TokenDecoderTest {
 
         var first = decoder.decode(token);
 
-        assertThat(decoder.decode(token)).isSameAs(first);
-        assertThat(decoder.decodeAtOnce(token)).isSameAs(first);
+        for (var again : List.of(decoder.decode(token), decoder.decodeAtOnce(token))) {
+            assertThat(again).isEqualTo(first);
+            assertThat(again.getClaims()).isEqualTo(first.getClaims());
+            // A second verification would have read the claim into a new list.
+            assertThat(again.getClaims().get("roles")).isSameAs(first.getClaims().get("roles"));
+        }
         clock.advance(LIFETIME.plusMinutes(1));
         assertThat(decoder.decodeAtOnce(token)).isNull();
         refuses(token);
