@@ -3,7 +3,10 @@ package com.winemall.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.winemall.gateway.access.Authenticator;
+import com.winemall.gateway.access.Identity;
 import com.winemall.test.TestClock;
+import com.winemall.tokens.TokenDecoder;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.net.http.WebSocket;
 import java.time.Duration;
@@ -17,6 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.context.Lifecycle;
@@ -118,6 +122,23 @@ class WebSocketIT {
         assertThat(page.closed()).isEqualTo(4401);
         assertThat(status(token)).isEqualTo(401);
         assertThat(other.watching().isOpen()).isTrue();
+    }
+
+    /// A click can arrive in the second before its connection is closed.
+    @Test
+    void the_token_of_a_connection_is_checked_again_for_expiry_and_revocation(
+            @Autowired Authenticator authenticator, @Autowired TokenDecoder decoder) {
+        var expiry = TestClock.now().plusSeconds(30);
+        var expiring = decoder.decode(Tokens.until(expiry, customer));
+        var lasting = decoder.decode(token);
+        var invalid = new Identity.InvalidToken();
+
+        TestClock.RUNNING.advanceTo(expiry.plusSeconds(15));
+        assertThat(authenticator.recheck(expiring).block()).isEqualTo(invalid);
+        assertThat(authenticator.recheck(lasting).block()).isInstanceOf(Identity.Customer.class);
+
+        FakeBackends.USERS.revoke(customer);
+        await().until(() -> invalid.equals(authenticator.recheck(lasting).block()));
     }
 
     // Changes of orders.

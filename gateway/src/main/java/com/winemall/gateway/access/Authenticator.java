@@ -1,6 +1,8 @@
 package com.winemall.gateway.access;
 
 import com.winemall.tokens.TokenDecoder;
+import java.time.Clock;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -17,10 +19,12 @@ public class Authenticator {
 
     private final TokenDecoder tokens;
     private final Revocations revocations;
+    private final Clock clock;
 
-    Authenticator(TokenDecoder tokens, Revocations revocations) {
+    Authenticator(TokenDecoder tokens, Revocations revocations, Clock clock) {
         this.tokens = tokens;
         this.revocations = revocations;
+        this.clock = clock;
     }
 
     /// Identifies the caller by the token in a header, or else by the cookie. Browsers also send
@@ -63,6 +67,13 @@ public class Authenticator {
         return valid == null
                 ? Mono.fromCallable(() -> verifyNow(token)).subscribeOn(Schedulers.boundedElastic())
                 : Mono.just(of(valid));
+    }
+
+    /// Checks a token that was verified earlier, and may since have expired or been revoked.
+    public Mono<Identity> recheck(Jwt verified) {
+        return clock.instant().isBefore(Objects.requireNonNull(verified.getExpiresAt()))
+                ? Mono.just(of(verified))
+                : verify(verified.getTokenValue());
     }
 
     /// Blocks if the public keys have to be fetched.

@@ -111,9 +111,10 @@ class Entries {
     /// and its client's share have been checked.
     CompletableFuture<EntryOutcome> add(EntrySource source, Entry entry) {
         var waiting = Objects.requireNonNull(queues.get(entry.kind())).receive(entry);
-        authenticator
-                .verify(entry.token())
-                .flatMap(identity -> check(waiting, identity, source))
+        var known = source.token();
+        var caller =
+                known == null ? authenticator.verify(entry.token()) : authenticator.recheck(known);
+        caller.flatMap(identity -> check(waiting, identity, source))
                 .subscribe(
                         waiting.outcome()::complete, e -> waiting.outcome().complete(refusal(e)));
         return waiting.outcome();

@@ -102,7 +102,7 @@ class EntryFilter implements WebFilter {
                     GatewayProblem.UNSUPPORTED_MEDIA_TYPE,
                     "Send the body as application/json");
         }
-        var source = new EntrySource(Client.addressOf(request), false);
+        var source = new EntrySource(Client.addressOf(request), false, null);
         return Mono.fromFuture(entries.add(source, entry))
                 .flatMap(outcome ->
                         write(

@@ -1,10 +1,14 @@
 package com.winemall.gateway.crowd;
 
 import java.net.InetAddress;
+import org.jspecify.annotations.Nullable;
+import org.springframework.security.oauth2.jwt.Jwt;
 
-/// Where an entry comes from, for the rate limits.
+/// Where an entry comes from.
 ///
 /// @param hasPermit whether the rate limits have counted the entry already. The first entry on a
 ///   WebSocket uses the permit of the request that opened the connection, so the first clicks of a
 ///   crowd need no call to Redis.
-record EntrySource(InetAddress address, boolean hasPermit) {}
+/// @param token the entry's token as it was verified when its WebSocket was opened; null for an
+///   HTTP request
+record EntrySource(InetAddress address, boolean hasPermit, @Nullable Jwt token) {}

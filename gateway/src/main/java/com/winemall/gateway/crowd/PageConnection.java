@@ -71,7 +71,7 @@ final class PageConnection {
     /// Returns the source for the next entry of this page; only the first one has a permit already.
     /// It must be called on the page's event loop.
     EntrySource source() {
-        var source = new EntrySource(address, !hasEntered);
+        var source = new EntrySource(address, !hasEntered, token);
         hasEntered = true;
         return source;
     }
