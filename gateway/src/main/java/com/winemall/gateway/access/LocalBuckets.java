@@ -2,6 +2,7 @@ package com.winemall.gateway.access;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.Scheduler;
 import io.github.bucket4j.Bucket;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -18,6 +19,7 @@ final class LocalBuckets {
             Caffeine.newBuilder()
                     .maximumSize(BUCKETS_MAX)
                     .expireAfterAccess(UNUSED_MAX)
+                    .scheduler(Scheduler.systemScheduler())
                     .executor(Runnable::run)
                     .build();
 
