@@ -1,0 +1,151 @@
+package com.winemall.gateway.crowd;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/// Sends the latest state of one answer to many pages, at a fixed pace. A page may skip states, but
+/// always gets the latest one.
+///
+/// A change is urgent unless it only affects the [#COUNTERS]. Urgent changes have a faster pace.
+final class Broadcast {
+
+    /// With four ticks a second, an urgent change reaches 10,000 pages in five seconds.
+    static final int URGENT_FRAMES_PER_TICK = 450;
+
+    /// Any change reaches 200 pages in a second, and 10,000 in 50 seconds.
+    static final int FRAMES_PER_TICK = 50;
+
+    /// Matches the service's current time in an answer about a sale. It differs in each answer, so
+    /// it is ignored when answers are compared.
+    private static final Pattern NOW = Pattern.compile("\"now\":\"[^\"]*\"");
+
+    /// Matches the numbers that change whenever another customer pays, joins a waitlist or enters a
+    /// ballot. Zero does not match, because a page has another sentence for it.
+    private static final Pattern COUNTERS =
+            Pattern.compile("\"(unpaid|waiting|entries)\":[1-9]\\d*");
+
+    private static final State NOTHING = new State(new Content("", ""), new byte[0]);
+
+    /// Maps each page to the content that it was sent last.
+    private final Map<PageConnection, Content> pages = new ConcurrentHashMap<>();
+
+    private final Round urgent = new Round(URGENT_FRAMES_PER_TICK, Content::withoutCounters);
+    private final Round ordinary = new Round(FRAMES_PER_TICK, Content::text);
+    private volatile State latest = NOTHING;
+
+    /// The page is sent the present state, even if it has had it before.
+    ///
+    /// @param isAtOnce false to leave that to the next tick, which has to look at all pages
+    void add(PageConnection page, boolean isAtOnce) {
+        var sent = isAtOnce ? latest : NOTHING;
+        if (!sent.equals(NOTHING)) {
+            page.send(sent.frame());
+        }
+        pages.put(page, sent.content());
+        // A round with a newer state may have begun without this page.
+        requestRoundsFor(sent.content());
+    }
+
+    void remove(PageConnection page) {
+        pages.remove(page);
+    }
+
+    Set<PageConnection> pages() {
+        return Collections.unmodifiableSet(pages.keySet());
+    }
+
+    /// Makes this frame the latest state. Only one thread at a time may call this.
+    void publish(String frame) {
+        var before = latest.content();
+        var text = NOW.matcher(frame).replaceAll("");
+        // All pages share one instance of an unchanged content, whenever they have connected.
+        var content =
+                text.equals(before.text())
+                        ? before
+                        : new Content(text, COUNTERS.matcher(text).replaceAll(""));
+        latest = new State(content, frame.getBytes(UTF_8));
+        requestRoundsFor(before);
+    }
+
+    private void requestRoundsFor(Content sent) {
+        urgent.requestIfOutdated(sent);
+        ordinary.requestIfOutdated(sent);
+    }
+
+    /// Sends the frames of one tick.
+    ///
+    /// @param mayHurry false to send urgent changes at the ordinary pace, too
+    synchronized void tick(boolean mayHurry) {
+        if (mayHurry) {
+            urgent.advance();
+        }
+        ordinary.advance();
+    }
+
+    /// Whether all pages have been sent the latest state.
+    synchronized boolean isDelivered() {
+        return !ordinary.isRequested.get() && !ordinary.remaining.hasNext();
+    }
+
+    /// Removes all pages. This and [#tick] are synchronized, so that no state follows the frame.
+    synchronized void endWith(String frame) {
+        pages.keySet().forEach(page -> page.send(frame));
+        pages.clear();
+    }
+
+    /// @param text a frame without the service's time
+    private record Content(String text, String withoutCounters) {}
+
+    @SuppressWarnings("ArrayRecordComponent") // a frame is compared by identity
+    private record State(Content content, byte[] frame) {}
+
+    /// Visits all pages in turn, and sends the latest state to those whose state differs from it.
+    private final class Round {
+
+        private final int framesPerTick;
+        private final Function<Content, String> compared;
+        private final AtomicBoolean isRequested = new AtomicBoolean();
+        private Iterator<PageConnection> remaining = Collections.emptyIterator();
+
+        Round(int framesPerTick, Function<Content, String> compared) {
+            this.framesPerTick = framesPerTick;
+            this.compared = compared;
+        }
+
+        void requestIfOutdated(Content sent) {
+            if (differ(sent, latest.content())) {
+                isRequested.set(true);
+            }
+        }
+
+        void advance() {
+            if (!remaining.hasNext() && isRequested.getAndSet(false)) {
+                remaining = pages.keySet().iterator();
+            }
+            for (int sent = 0; sent < framesPerTick && remaining.hasNext(); ) {
+                var page = remaining.next();
+                var before = pages.get(page);
+                // The state is read last, so it is never older than what the page has.
+                var state = latest;
+                if (before != null
+                        && differ(before, state.content())
+                        && pages.replace(page, before, state.content())) {
+                    page.send(state.frame());
+                    sent++;
+                }
+            }
+        }
+
+        private boolean differ(Content one, Content other) {
+            return !compared.apply(one).equals(compared.apply(other));
+        }
+    }
+}
