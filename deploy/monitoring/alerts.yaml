@@ -124,10 +124,10 @@ groups:
           summary: "Prometheus finds no instance of {{ $labels.job }}"
           runbook_url: docs/runbook.md#a-part-is-down
       - alert: GatewayCircuitBreakerOpen
-        # The circuit breaker opens for one second at a time, when half of the calls get no response. It reports "open" until
-        # its next call, which may never come after an instance was removed, so calls have to be failing, too.
+        # The circuit breaker opens for one second at a time, when half of the calls get no response. It is then half open
+        # for up to 30 s, also if its instance was removed, so calls have to be failing, too.
         expr: |
-          max by (name) (max_over_time(resilience4j_circuitbreaker_state{service="gateway", state="open", name!="redis"}[30s])) == 1
+          max by (name) (max_over_time(resilience4j_circuitbreaker_state{service="gateway", state=~"open|half_open", name!="redis"}[30s])) == 1
             and sum by (name) (increase(resilience4j_circuitbreaker_calls_seconds_count{service="gateway", kind="failed"}[1m])) > 0
         for: 1m
         labels:

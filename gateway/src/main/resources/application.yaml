@@ -79,6 +79,12 @@ resilience4j.circuitbreaker:
     failure-rate-threshold: 50
     wait-duration-in-open-state: 1s
     permitted-number-of-calls-in-half-open-state: 3
+    # A breaker that gets too few trial calls closes by itself. It would otherwise admit only three
+    # requests of a crowd that comes long after an outage. The wait is longer than the timeouts of
+    # orders and payments, so trial calls that hang open it again first.
+    automatic-transition-from-open-to-half-open-enabled: true
+    max-wait-duration-in-half-open-state: 30s
+    transition-to-state-after-wait-duration: closed
     writable-stack-trace-enabled: false
     # See LoadBalancer.
     ignore-exceptions: com.winemall.gateway.routing.UncountedFailure

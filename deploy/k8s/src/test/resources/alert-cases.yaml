@@ -149,7 +149,7 @@ tests:
   - name: "GatewayCircuitBreakerOpen: a breaker opens again and again; one that gets no calls is ignored, and that of Redis has an alert of its own"
     interval: 10s
     input_series:
-      - {series: 'resilience4j_circuitbreaker_state{service="gateway",state="open",name="order-service"}', values: 0 0 0 1 0 1 0 1 0 1 0 1 0}
+      - {series: 'resilience4j_circuitbreaker_state{service="gateway",state="half_open",name="order-service"}', values: 0 0 0 1 0 1 0 1 0 1 0 1 0}
       - {series: 'resilience4j_circuitbreaker_state{service="gateway",state="open",name="redis"}', values: 1x12}
       - {series: 'resilience4j_circuitbreaker_state{service="gateway",state="open",name="user-service"}', values: 1x12}
       - {series: 'resilience4j_circuitbreaker_calls_seconds_count{service="gateway",kind="failed",name="order-service"}', values: 0+5x12}

@@ -132,7 +132,7 @@ class InstancesIT {
 
     private boolean hasOpenBreaker(FakeService instance) {
         var breaker = "order-service/ORDINARY@" + instance.address().getAuthority();
-        return breakers.circuitBreaker(breaker).getState() == CircuitBreaker.State.OPEN;
+        return breakers.circuitBreaker(breaker).getState() != CircuitBreaker.State.CLOSED;
     }
 
     @Test

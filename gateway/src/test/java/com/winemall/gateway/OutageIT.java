@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.winemall.gateway.routing.TimeoutProfile;
 import io.github.resilience4j.circuitbreaker.CircuitBreaker;
+import io.github.resilience4j.circuitbreaker.CircuitBreakerConfig;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerRegistry;
 import java.time.Duration;
 import java.util.function.Supplier;
@@ -67,6 +68,23 @@ class OutageIT {
 
         assertThat(breaker.getMetrics().getNumberOfNotPermittedCalls()).isPositive();
         await().atMost(Duration.ofSeconds(10)).until(() -> status("/api/notifications") == 200);
+    }
+
+    @Test
+    void a_circuit_breaker_without_calls_closes_and_admits_a_whole_crowd() {
+        var config = breaker("coupon-service", FakeBackends.COUPONS).getCircuitBreakerConfig();
+        var shorterWait = config.getMaxWaitDurationInHalfOpenState().dividedBy(100);
+        var breaker =
+                CircuitBreaker.of(
+                        "idle",
+                        CircuitBreakerConfig.from(config)
+                                .maxWaitDurationInHalfOpenState(shorterWait)
+                                .build());
+
+        breaker.transitionToOpenState();
+
+        await().until(() -> breaker.getState() == CircuitBreaker.State.CLOSED);
+        assertThat(IntStream.range(0, 100)).allMatch(_ -> breaker.tryAcquirePermission());
     }
 
     @Test
