@@ -1,5 +1,6 @@
 package com.winemall.local.command;
 
+import com.winemall.local.parts.Part;
 import java.net.URI;
 import com.winemall.local.bench.Bench;
 import com.winemall.local.bench.CrowdBench;
@@ -144,8 +145,7 @@ public final class BenchCommand implements Callable<Integer> {
         }
         var visitors = new Visitors(pages, Duration.ofSeconds(lead), refreshes, passwords);
         var gateways =
-                context.parts().allServices().stream()
-.filter(it -> it.name().startsWith("gateway") && it.isRunning())
+                context.parts().gateways().stream().filter(Part::isRunning)
                         .map(it -> URI.create("http://127.0.0.1:" + it.ports().getFirst()))
                         .toList();
         var bench =

@@ -175,10 +175,17 @@ public final class Parts {
                 .toList();
     }
 
+    /// All gateways that can be started.
+    public List<Part> gateways() {
+        return instances(MallService.GATEWAY.id, areSeparate() ? INSTANCES_MAX : 1);
+    }
+
+    /// Finds one of [#all], or a further gateway, over which a benchmark can spread its crowd.
+    ///
     /// @param name `order-service#1` means `order-service`
     public Optional<Part> find(String name) {
         var plain = name.endsWith(NUMBER + 1) ? name.substring(0, name.length() - 2) : name;
-        return all().stream().filter(part -> part.name().equals(plain)).findFirst();
+        return Stream.concat(all().stream(), gateways().stream()).filter(part -> part.name().equals(plain)).findFirst();
     }
 
     public List<String> names() {

@@ -44,7 +44,7 @@ class PartsTest {
         assertThat(parts.find("order-service#2")).isPresent();
         assertThat(parts.find("order-service#3")).isEmpty();
         assertThat(parts.find("product-service#2")).isEmpty();
-        assertThat(parts.find("gateway#2")).isEmpty();
+        assertThat(parts.find("gateway#2")).isPresent();
         assertThat(parts.find("redis")).isPresent();
     }
 
