@@ -1,5 +1,7 @@
 package com.winemall.gateway.routing;
 
+import reactor.netty.resources.LoopResources;
+import jakarta.annotation.PreDestroy;
 import reactor.netty.http.client.HttpClientResponse;
 import reactor.netty.ByteBufFlux;
 import reactor.core.publisher.Flux;
@@ -28,6 +30,10 @@ import reactor.netty.http.client.HttpClient;
 public class ServiceCalls {
 
     private static final String LINES_OR_JSON = "application/x-ndjson, application/json";
+
+    /// On the web server's event loops, each batch of entries would wait behind the frames and
+    /// requests of the whole crowd, on its way out and on its way back.
+    private final LoopResources ownLoop = LoopResources.create("batches", 1, true);
 
     private final StringDecoder lineDecoder = StringDecoder.allMimeTypes(List.of("\n"), true);
     private final LoadBalancer instances;
@@ -68,7 +74,7 @@ public class ServiceCalls {
     ///
     /// @return completes with the first line, and gives all lines to each subscriber
     public Mono<Flux<Response>> postForLines(Upstream upstream, String path, byte[] body) {
-        var client = client(Map.of(HttpHeaders.ACCEPT, LINES_OR_JSON));
+        var client = client(Map.of(HttpHeaders.ACCEPT, LINES_OR_JSON)).runOn(ownLoop);
         return instances.call(
                 upstream,
                 address -> {
@@ -123,6 +129,11 @@ public class ServiceCalls {
                                                         new Response(
                                                                 response.status().code(), text)))
                                 .timeout(timeouts.of(upstream.profile())));
+    }
+
+    @PreDestroy
+    void stop() {
+        ownLoop.dispose();
     }
 
     /// What a service has answered.
