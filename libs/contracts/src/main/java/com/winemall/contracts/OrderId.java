@@ -1,6 +1,7 @@
 package com.winemall.contracts;
 
 import com.fasterxml.jackson.annotation.JsonValue;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
@@ -13,7 +14,8 @@ public record OrderId(@JsonValue UUID value) implements Id<OrderId> {
 
     /// What customers and staff call the order: its last eight characters, as in `7F50 D1A6`.
     public String number() {
-        return toString().toUpperCase(Locale.ROOT).replaceFirst(".*(.{4})(.{4})", "$1 $2");
+        var digits = HexFormat.of().withUpperCase().toHexDigits((int) value.getLeastSignificantBits());
+        return digits.substring(0, 4) + " " + digits.substring(4);
     }
 
     /// Returns each [number][#number] that a text may contain, in lower case and without its space.
