@@ -90,10 +90,21 @@ class MustacheEmailWriter implements EmailWriter, MailTexts {
                 rendered.text(),
                 rendered.html(),
                 unsubscribe,
-                mail.kind().isAboutOrder()
-                        ? read(mail.kind(), mail.content(), name, recipient.language())
-                        : null,
+                mail.kind().isAboutOrder() ? forStaff(mail, context, rendered.text()) : null,
                 context.transfer() == null ? List.of() : context.transfer().attachments());
+    }
+
+    /// A mail is rendered a second time only if it has something that staff must not read.
+    private String forStaff(ClaimedMail mail, Context context, String text) {
+        var recipient = mail.recipient();
+        boolean hasPrivateParts =
+                context.claim() != null
+                        || context.unsubscribe() != null
+                        || text.contains(recipient.address())
+                        || SECRETS.stream().anyMatch(json.readTree(mail.content())::hasNonNull);
+        return hasPrivateParts
+                ? read(mail.kind(), mail.content(), recipient.name(), recipient.language())
+                : text;
     }
 
     @Override

@@ -90,6 +90,21 @@ class MustacheEmailWriterTest {
     }
 
     @Test
+    void the_stored_text_of_each_mail_about_an_order_is_the_one_that_staff_may_read()
+            throws ReflectiveOperationException {
+        var unclaimed = new Recipient(JANE.address(), "Jane", Language.ENGLISH, null, true);
+        for (var kind : Stream.of(MailKind.values()).filter(MailKind::isAboutOrder).toList()) {
+            var content = new SampleMails(3, 1, true, true).of(kind.contentType());
+            for (var recipient : List.of(JANE, unclaimed)) {
+                var mail = claimed(kind, content, recipient);
+
+                assertThat(WRITER.write(mail).textForStaff())
+                        .isEqualTo(WRITER.read(kind, mail.content(), "Jane", Language.ENGLISH));
+            }
+        }
+    }
+
+    @Test
     void an_order_that_is_not_ready_after_all_takes_its_code_back() {
         var notReady = new FulfilmentMail.ReadinessWithdrawn(ORDER);
 
