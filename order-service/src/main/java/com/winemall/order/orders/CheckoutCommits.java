@@ -8,22 +8,30 @@ import com.winemall.starter.database.commit.CommitOwner;
 import com.winemall.starter.database.commit.GroupCommit;
 import com.winemall.starter.database.commit.Linger;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
 
 /// Commits the steps of many customers' checkouts together: choosing pick-up or delivery, accepting
-/// the terms, and starting the payment. All winners of a release take these steps within a minute,
-/// and a transaction for each step would use up the database connections (ADR 6).
+/// the terms, starting the payment, and storing each answer of the provider. All winners of a
+/// release take these steps within a minute, and a transaction for each step would use up the
+/// database connections (ADR 6).
 @Component
 public class CheckoutCommits implements CommitOwner {
 
     private static final int BATCH_MAX = 200;
     private static final Linger LINGER = new Linger(Duration.ofMillis(5), Duration.ofMillis(100));
     private static final int QUEUE_MAX = 5_000;
+
+    /// The winners of a sale pay some tens of milliseconds apart, which is too far for [#LINGER] to
+    /// gather them. Steps that share a commit also share each poll and transaction that follows.
+    private static final Duration PAUSE_IN_A_SALE = Duration.ofMillis(250);
 
     private final OrderBatches batches;
     private final GroupCommit<Step, Optional<?>> commits;
@@ -47,10 +55,36 @@ public class CheckoutCommits implements CommitOwner {
         return (Optional<R>) commits.commit(new Step(id, customer, rule));
     }
 
+    /// Like [#change], for a rule that applies an answer of the payment provider.
+    ///
+    /// @throws IllegalStateException if there is no such order
+    @SuppressWarnings("unchecked") // each step gets the result of its own rule
+    public <R> R applyAnswer(OrderId id, Function<LockedOrder, R> rule) {
+        var result = (Optional<R>) commits.commit(new Step(id, null, rule));
+        return result.orElseThrow(() -> new IllegalStateException("no order " + id));
+    }
+
     private List<Optional<?>> takeAll(List<Step> steps) {
         var ids = steps.stream().map(Step::id).collect(Collectors.toSet());
         return batches.changeAndGet(
-                ids, batch -> steps.stream().<Optional<?>>map(step -> step.takeIn(batch)).toList());
+                ids,
+                batch -> {
+                    if (batch.all().stream().filter(it -> it.order().saleId() != null).count() > 1) {
+                        commits.delayNextCommit(PAUSE_IN_A_SALE);
+                    }
+                    return takeInOrder(steps, batch);
+                });
+    }
+
+    /// The provider's answers come last. Otherwise one commit could end an attempt to pay and start
+    /// the next one, and the caller of the failed attempt would find its order PAYING.
+    static List<Optional<?>> takeInOrder(List<Step> steps, OrderBatch batch) {
+        var results = new Optional<?>[steps.size()];
+        IntStream.range(0, steps.size())
+                .boxed()
+                .sorted(Comparator.comparing(i -> steps.get(i).isAnswer()))
+                .forEachOrdered(i -> results[i] = steps.get(i).takeIn(batch));
+        return List.of(results);
     }
 
     @Override
@@ -58,10 +92,17 @@ public class CheckoutCommits implements CommitOwner {
         return commits;
     }
 
-    private record Step(OrderId id, CustomerId customer, Function<LockedOrder, ?> rule) {
+    /// @param customer null for an answer of the provider
+    record Step(OrderId id, @Nullable CustomerId customer, Function<LockedOrder, ?> rule) {
+
+        boolean isAnswer() {
+            return customer == null;
+        }
 
         Optional<?> takeIn(OrderBatch batch) {
-            return batch.find(id).filter(it -> it.order().customerId().equals(customer)).map(rule);
+            return batch.find(id)
+                    .filter(it -> isAnswer() || it.order().customerId().equals(customer))
+                    .map(rule);
         }
     }
 }

@@ -34,8 +34,6 @@ import org.springframework.stereotype.Component;
 @Component
 public class PayOrderHandler {
 
-    private static final Duration TICK = Duration.ofMillis(250);
-
     private final CheckoutCommits checkouts;
     private final OrderWatchers watchers;
     private final AnswerTimeouts timeouts;
@@ -115,9 +113,6 @@ public class PayOrderHandler {
         try (var watch =
                 watchers.watch(attempt.order(), order -> order.status() != OrderStatus.PAYING)) {
             var answer = calls.steps().pay(payment);
-            if (attempt.order().saleId() != null) {
-                awaitTick();
-            }
             var order = answerHandler.handle(payment, answer).orElse(attempt.order());
             return switch (answer) {
                 case Declined(var reason) -> new Outcome.Declined(order, reason);
@@ -131,17 +126,6 @@ public class PayOrderHandler {
                 // PaymentJob asks the provider again later.
                 case Unknown _ -> new Outcome.Taken(order);
             };
-        }
-    }
-
-    /// The winners of a sale pay some tens of milliseconds apart, which is too far for a group
-    /// commit to gather them. Authorisations that are stored at the same tick share that commit,
-    /// and each poll and transaction of the saga that follows (ADR 6).
-    private static void awaitTick() {
-        try {
-            Thread.sleep(TICK.minusNanos(Math.floorMod(System.nanoTime(), TICK.toNanos())));
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
         }
     }
 

@@ -1,52 +1,32 @@
 package com.winemall.order.payments;
 
-import com.winemall.order.orders.OrderBatches;
+import com.winemall.order.orders.CheckoutCommits;
+import com.winemall.order.orders.core.LockedOrder;
 import com.winemall.order.orders.core.Order;
-import com.winemall.order.orders.core.OrderBatch;
 import com.winemall.order.orders.core.payments.Payment;
 import com.winemall.order.orders.core.payments.PaymentProvider.Answer;
 import com.winemall.order.orders.core.payments.PaymentProvider.CaptureRefused;
 import com.winemall.order.orders.core.payments.PaymentProvider.Rejected;
 import com.winemall.order.orders.core.payments.PaymentProvider.Unknown;
-import com.winemall.starter.database.commit.CommitOwner;
 import com.winemall.starter.database.commit.GroupCommit;
-import com.winemall.starter.database.commit.Linger;
 import io.micrometer.core.instrument.MeterRegistry;
-import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
-import org.springframework.transaction.support.TransactionOperations;
 
-/// Applies the provider's answers to orders and payments. Concurrent answers share a commit.
+/// Applies the provider's answers to orders and payments.
 @Component
-class PaymentAnswerHandler implements CommitOwner {
-
-    private static final int BATCH_MAX = 200;
-    private static final Linger LINGER = new Linger(Duration.ofMillis(5), Duration.ofMillis(100));
-    private static final int QUEUE_MAX = 5_000;
+class PaymentAnswerHandler {
 
     private static final Logger log = LoggerFactory.getLogger(PaymentAnswerHandler.class);
 
-    private final OrderBatches batches;
+    private final CheckoutCommits checkouts;
     private final MeterRegistry meters;
-    private final GroupCommit<Answered, Optional<Order>> commits;
 
-    PaymentAnswerHandler(
-            OrderBatches batches, TransactionOperations transaction, MeterRegistry meters) {
-        this.batches = batches;
+    PaymentAnswerHandler(CheckoutCommits checkouts, MeterRegistry meters) {
+        this.checkouts = checkouts;
         this.meters = meters;
-        this.commits =
-                new GroupCommit<>(
-                        "settle-payments",
-                        transaction,
-                        this::applyAll,
-                        BATCH_MAX,
-                        LINGER,
-                        QUEUE_MAX);
     }
 
     /// @param asked the payment as it was when the provider was called
@@ -54,19 +34,10 @@ class PaymentAnswerHandler implements CommitOwner {
     /// @throws GroupCommit.Overloaded if too many are waiting; the payment is due again when its
     ///   lease ends
     Optional<Order> handle(Payment asked, Answer answer) {
-        return commits.commit(new Answered(asked, answer));
+        return checkouts.applyAnswer(asked.orderId(), it -> apply(it, asked, answer));
     }
 
-    private List<Optional<Order>> applyAll(List<Answered> answers) {
-        var ids = answers.stream().map(it -> it.asked().orderId()).collect(Collectors.toSet());
-        return batches.changeAndGet(
-                ids,
-                batch ->
-                        answers.stream().map(it -> apply(batch, it.asked(), it.answer())).toList());
-    }
-
-    private Optional<Order> apply(OrderBatch batch, Payment asked, Answer answer) {
-        var locked = batch.get(asked.orderId());
+    private Optional<Order> apply(LockedOrder locked, Payment asked, Answer answer) {
         if (!locked.payment().applyAnswer(asked, answer)) {
             log.atInfo()
                     .addKeyValue("orderId", asked.orderId())
@@ -88,11 +59,4 @@ class PaymentAnswerHandler implements CommitOwner {
                 .log("payment answered");
         return Optional.of(locked.order());
     }
-
-    @Override
-    public GroupCommit<?, ?> commits() {
-        return commits;
-    }
-
-    private record Answered(Payment asked, Answer answer) {}
 }

@@ -39,6 +39,9 @@ public final class GroupCommit<T, R> extends Worker {
     private final Linger linger;
     private final BlockingQueue<Waiting<T, R>> queue;
 
+    /// Used by the committing thread only.
+    private long pauseEndNanos = System.nanoTime();
+
     /// @param name of the thread that commits
     /// @param work runs in one transaction for a whole batch; returns one result for each item, in
     ///   the same order
@@ -87,6 +90,15 @@ public final class GroupCommit<T, R> extends Worker {
         }
     }
 
+    /// Makes the next commit wait for at least this time, or until enough items are waiting. Call
+    /// it only from the work of a commit, if its items show that many more will follow.
+    public void delayNextCommit(Duration pause) {
+        long endNanos = System.nanoTime() + pause.toNanos();
+        if (endNanos - pauseEndNanos > 0) {
+            pauseEndNanos = endNanos;
+        }
+    }
+
     /// Starts before the web server and stops after it.
     @Override
     public int getPhase() {
@@ -96,7 +108,6 @@ public final class GroupCommit<T, R> extends Worker {
     @Override
     protected void work() throws InterruptedException {
         List<Waiting<T, R>> batch = new ArrayList<>();
-        long pauseEndNanos = System.nanoTime();
         while (isRunning() || !queue.isEmpty()) {
             try {
                 var first = queue.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
@@ -104,12 +115,13 @@ public final class GroupCommit<T, R> extends Worker {
                     continue;
                 }
                 batch.add(first);
-                awaitMoreItems(pauseEndNanos);
+                awaitMoreItems();
                 queue.drainTo(batch, batchMax - 1);
                 long beganNanos = System.nanoTime();
+                pauseEndNanos = beganNanos;
                 commitTogether(batch);
                 var took = Duration.ofNanos(System.nanoTime() - beganNanos);
-                pauseEndNanos = System.nanoTime() + linger.pauseAfter(batch.size(), took).toNanos();
+                delayNextCommit(linger.pauseAfter(batch.size(), took));
             } finally {
                 batch.clear();
             }
@@ -117,7 +129,7 @@ public final class GroupCommit<T, R> extends Worker {
     }
 
     /// Unless the batch is full, waits for the shortest linger, and then until the pause has ended.
-    private void awaitMoreItems(long pauseEndNanos) {
+    private void awaitMoreItems() {
         while (queue.size() < batchMax - 1) {
             LockSupport.parkNanos(linger.min().toNanos());
             if (System.nanoTime() - pauseEndNanos >= 0 || queue.size() >= ENOUGH_ITEMS) {
