@@ -2,7 +2,6 @@ package com.winemall.order.orders;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.Topics;
-import com.winemall.contracts.order.OrderEvent.PaymentPageOpened;
 import com.winemall.order.orders.core.LockedOrder;
 import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderBatch;
@@ -185,23 +184,12 @@ public class OrderBatches {
         refunds.book(batch.returnedMoney());
         disputes.store(batch.changedDisputes());
         withdrawals.store(batch.changedWithdrawals());
-        if (isAwaited(batch)) {
-            outbox.add(messages(batch));
-        } else {
-            outbox.addUnhurried(messages(batch));
-        }
+        outbox.add(messages(batch));
         // This comes before the listeners' slower work, because requests on this instance are
         // waiting for the announcement.
         changes.announce(batch.visiblyChangedOrders());
         listeners.get().forEach(listener -> listener.stored(batch));
         AfterCommit.run(() -> log(batch));
-    }
-
-    /// Returns whether a message of this batch has to be sent at once. [PaymentPageOpened] can
-    /// wait, because it only postpones a mail, and so can [OrderBatch#updates].
-    private static boolean isAwaited(OrderBatch batch) {
-        return !batch.commands().isEmpty()
-                || !batch.events().stream().allMatch(PaymentPageOpened.class::isInstance);
     }
 
     /// Creates the outgoing messages. Their ids are derived from the order, so a repeated message

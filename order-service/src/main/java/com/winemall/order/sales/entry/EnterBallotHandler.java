@@ -107,7 +107,7 @@ public class EnterBallotHandler {
             answers.add(refusal);
         }
         var changed = ballots.enter(offer.id(), accepted.values(), rules.now());
-        outbox.addUnhurried(
+        outbox.add(
                 accepted.values().stream()
                         .map(Ballots.Entrant::entry)
                         .filter(it -> changed.contains(it.customerId()))
@@ -181,7 +181,7 @@ public class EnterBallotHandler {
                             ticketOf(rules.now()),
                             rules.offer().first().plan().name(),
                             rules.now());
-            outbox.addUnhurried(List.of(SaleChanges.outgoing(notice)));
+            outbox.add(SaleChanges.outgoing(notice));
         }
         return refusal;
     }

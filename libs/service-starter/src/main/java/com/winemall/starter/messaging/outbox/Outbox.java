@@ -38,18 +38,6 @@ public class Outbox {
         add(List.of(message));
     }
 
-    /// Like [#add(List)], for messages that no saga waits for. They wait up to 200 ms for other
-    /// messages, and then share a request to Kafka and a poll of each consumer with those. Their
-    /// order among other messages may change.
-    @Transactional(propagation = Propagation.MANDATORY)
-    public void addUnhurried(List<Outgoing> messages) {
-        if (messages.isEmpty()) {
-            return;
-        }
-        var rows = table.insert(messages);
-        AfterCommit.run(() -> sender.offerUnhurried(rows));
-    }
-
     /// Like [#add(List)], but during a [RushDetector] the messages stay in the table until it is
     /// over, for [RushDetector#DELAY_MAX] at most. Later messages about the same things may
     /// overtake them.

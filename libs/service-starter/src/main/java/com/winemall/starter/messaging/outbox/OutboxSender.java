@@ -32,7 +32,6 @@ final class OutboxSender extends Worker {
     private final OutboxLimits limits;
     private final RushDetector rush;
     private final BlockingQueue<OutboxRow> committed;
-    private final BlockingQueue<OutboxRow> unhurried;
     private final BlockingQueue<Long> held;
 
     /// Used by the sender's thread only.
@@ -48,7 +47,6 @@ final class OutboxSender extends Worker {
         this.limits = limits;
         this.rush = rush;
         this.committed = new ArrayBlockingQueue<>(limits.queueMax());
-        this.unhurried = new ArrayBlockingQueue<>(limits.queueMax());
         this.held = new ArrayBlockingQueue<>(limits.queueMax());
     }
 
@@ -56,12 +54,6 @@ final class OutboxSender extends Worker {
     /// until its lease expires and [#sweep()] sends it.
     void offer(List<OutboxRow> rows) {
         rows.forEach(committed::offer);
-    }
-
-    /// Like [#offer], but the rows do not wake the sender. They go with its next batch, or when it
-    /// has waited [#POLL_MILLIS] for one.
-    void offerUnhurried(List<OutboxRow> rows) {
-        rows.forEach(unhurried::offer);
     }
 
     /// Takes committed rows that wait for the end of a [RushDetector]. If the queue is full, a row
@@ -98,15 +90,12 @@ final class OutboxSender extends Worker {
     @Override
     protected void work() throws InterruptedException {
         List<OutboxRow> batch = new ArrayList<>();
-        while (isRunning() || !committed.isEmpty() || !unhurried.isEmpty() || !sentRows.isEmpty()) {
+        while (isRunning() || !committed.isEmpty() || !sentRows.isEmpty()) {
             try {
                 var first = committed.poll(isRunning() ? POLL_MILLIS : 0, TimeUnit.MILLISECONDS);
-                unhurried.drainTo(batch, limits.batchMax() - (first == null ? 0 : 1));
                 if (first != null) {
                     batch.add(first);
                     committed.drainTo(batch, limits.batchMax() - batch.size());
-                }
-                if (!batch.isEmpty()) {
                     send(batch, sentRows::addAll);
                 }
                 if (isTimeToDelete()) {
