@@ -83,6 +83,11 @@ class AnnouncementSender extends LeasedJob<AnnouncementId> {
     }
 
     @Override
+    public String dueCondition() {
+        return "(select min(due_at) from announcement) <= :now";
+    }
+
+    @Override
     protected List<AnnouncementId> lease(Instant now, Instant until, int max) {
         return jdbc.sql(
                         """

@@ -61,6 +61,14 @@ class WinnersMails implements PollingJob {
     }
 
     @Override
+    public String dueCondition() {
+        return """
+                exists (select from mail
+                        where awaited and status not in ('WAITING_FOR_ADDRESS', 'PENDING', 'SENDING'))
+                """;
+    }
+
+    @Override
     public int handleDue(int max) {
         var reports =
                 jdbc.sql(

@@ -1,5 +1,6 @@
 package com.winemall.notification.sending;
 
+import com.winemall.notification.mail.MailPriority;
 import com.winemall.notification.mail.MailSettings;
 import com.winemall.notification.provider.Email;
 import com.winemall.notification.provider.EmailGateway;
@@ -81,6 +82,17 @@ class MailSender extends LeasedJob<ClaimedMail> {
                                 .multiplier(2)
                                 .maxDelay(Duration.ofSeconds(1))
                                 .build());
+    }
+
+    @Override
+    public String dueCondition() {
+        return """
+                exists (select from unnest(array[%s]) as known (priority)
+                        where (select min(due_at) from mail
+                               where status in ('PENDING', 'SENDING') and priority = known.priority)
+                              <= greatest(:now, now()))
+                """
+                .formatted(MailPriority.RANKS);
     }
 
     @Override

@@ -35,6 +35,11 @@ class MailSweeper implements PollingJob {
     }
 
     @Override
+    public String dueCondition() {
+        return "true";
+    }
+
+    @Override
     public int handleDue(int max) {
         for (var mail : claims.findInDoubt()) {
             metrics.count(MailStatus.IN_DOUBT, mail.kind());

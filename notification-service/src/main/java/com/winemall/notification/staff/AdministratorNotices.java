@@ -11,16 +11,16 @@ import com.winemall.notification.mail.Mails;
 import com.winemall.starter.clients.ServiceClients;
 import com.winemall.starter.clients.ShopService;
 import com.winemall.starter.clients.api.AdministratorLookupApi;
+import com.winemall.starter.jobs.PollingJob;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
 import org.springframework.web.client.RestClientException;
@@ -29,7 +29,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// Tells all administrators of a change or a fault. Only user-service knows who they are, and a
 /// transaction must not call it, so a notice waits in a row until a timer has asked.
 @Component
-public class AdministratorNotices {
+public class AdministratorNotices implements PollingJob {
 
     private static final Logger log = LoggerFactory.getLogger(AdministratorNotices.class);
     private static final JsonMapper JSON = JsonMapper.shared();
@@ -83,8 +83,33 @@ public class AdministratorNotices {
                 .update();
     }
 
+    @Override
+    public String jobName() {
+        return "administrator-notices";
+    }
+
+    @Override
+    public Duration interval() {
+        return Duration.ofSeconds(2);
+    }
+
+    @Override
+    public boolean isTransactional() {
+        return false;
+    }
+
+    @Override
+    public String dueCondition() {
+        return "exists (select from administrator_notice)";
+    }
+
+    @Override
+    public int handleDue(int max) {
+        writeMails();
+        return 0;
+    }
+
     /// Several instances may do this at once, because a cause has only one mail for each addressee.
-    @Scheduled(initialDelay = 2, fixedDelay = 2, timeUnit = TimeUnit.SECONDS)
     void writeMails() {
         var waiting =
                 jdbc.sql(

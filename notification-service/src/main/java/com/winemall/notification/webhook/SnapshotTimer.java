@@ -63,6 +63,16 @@ class SnapshotTimer extends LeasedJob<SnapshotTimer.Snapshot> {
         return Duration.ofSeconds(2);
     }
 
+    @Override
+    public String dueCondition() {
+        return """
+                exists (select from webhook_snapshot
+                        where due_at <= :now
+                          and (states is not null
+                               or exists (select from webhook_endpoint where active and topic = any(topics))))
+                """;
+    }
+
     /// The snapshot of a topic that no endpoint wants is dropped, so that a later endpoint is not
     /// told of old changes.
     @Override

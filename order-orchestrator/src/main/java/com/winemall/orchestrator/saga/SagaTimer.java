@@ -33,6 +33,11 @@ class SagaTimer implements PollingJob {
     }
 
     @Override
+    public String dueCondition() {
+        return "(select min(due_at) from saga) <= :now";
+    }
+
+    @Override
     public int handleDue(int max) {
         var due = sagas.lockDue(clock.instant(), max);
         if (!due.isEmpty()) {

@@ -31,6 +31,11 @@ class OrderHolidayTimer implements PollingJob {
     }
 
     @Override
+    public String dueCondition() {
+        return Boolean.toString(calendar.closedUntil().isPresent());
+    }
+
+    @Override
     public int handleDue(int max) {
         var running =
                 calendar.closedUntil()

@@ -24,6 +24,11 @@ class OrderTimer implements PollingJob {
     }
 
     @Override
+    public String dueCondition() {
+        return "(select min(due_at) from customer_order) <= :now";
+    }
+
+    @Override
     public int handleDue(int max) {
         var due = batches.handleDue(max);
         for (var order : due) {

@@ -1,5 +1,6 @@
 package com.winemall.order.payments;
 
+import com.winemall.order.orders.DueConditions;
 import com.winemall.order.orders.OrderBatchListener;
 import com.winemall.order.orders.Payments;
 import com.winemall.order.orders.core.OrderBatch;
@@ -46,6 +47,11 @@ class PaymentJob extends LeasedJob<Payment> implements OrderBatchListener {
         if (!batch.paymentCalls().isEmpty()) {
             callAfterCommit(batch.paymentCalls());
         }
+    }
+
+    @Override
+    public String dueCondition() {
+        return DueConditions.PAYMENTS;
     }
 
     @Override

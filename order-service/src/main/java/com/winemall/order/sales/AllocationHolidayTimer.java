@@ -38,6 +38,11 @@ class AllocationHolidayTimer implements PollingJob {
     }
 
     @Override
+    public String dueCondition() {
+        return Boolean.toString(calendar.closedUntil().isPresent());
+    }
+
+    @Override
     public int handleDue(int max) {
         var open =
                 calendar.closedUntil()

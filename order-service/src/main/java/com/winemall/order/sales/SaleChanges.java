@@ -236,6 +236,11 @@ public class SaleChanges implements PollingJob {
     }
 
     @Override
+    public String dueCondition() {
+        return "(select min(least(due_at, cancellation_due_at)) from sale) <= :now";
+    }
+
+    @Override
     public int handleDue(int max) {
         var due = sales.lockDue(clock.instant());
         due.ifPresent(offer -> apply(offer, LockedOffer::handleDue));

@@ -105,6 +105,12 @@ class Advertisements implements StockWatcher, PollingJob {
     }
 
     @Override
+    public String dueCondition() {
+        return "(select min(back_since) from ad_suspension) + interval '%s' <= :now"
+                .formatted(settings.backForGood());
+    }
+
+    @Override
     public int handleDue(int max) {
         var since = clock.instant().minus(settings.backForGood());
         var products = availableSince(since, max);

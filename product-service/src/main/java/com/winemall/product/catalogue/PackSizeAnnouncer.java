@@ -28,6 +28,13 @@ class PackSizeAnnouncer implements PollingJob {
     }
 
     @Override
+    public String dueCondition() {
+        return """
+                (select true from product where pack_size <> announced_pack_size order by id limit 1)
+                """;
+    }
+
+    @Override
     public int handleDue(int max) {
         var events =
                 jdbc.sql(

@@ -51,6 +51,11 @@ class PhotoDownloadJob extends LeasedJob<Leased> {
     }
 
     @Override
+    public String dueCondition() {
+        return "(select min(due_at) from photo_download where state = 'WAITING') <= :now";
+    }
+
+    @Override
     protected List<Leased> lease(Instant now, Instant until, int max) {
         return downloads.lease(now, until, max);
     }

@@ -273,6 +273,11 @@ class ImportJobs implements PollingJob {
     }
 
     @Override
+    public String dueCondition() {
+        return "exists (select from product_import where ended_at is null)";
+    }
+
+    @Override
     public int handleDue(int max) {
         var isFree =
                 jdbc.sql("select pg_try_advisory_xact_lock(" + BATCH_LOCK + ")")

@@ -97,6 +97,11 @@ class SupplierCalls extends LeasedJob<Replenishment> implements StockWatcher {
     }
 
     @Override
+    public String dueCondition() {
+        return "(select min(next_attempt_at) from replenishment where status = 'OPEN') <= :now";
+    }
+
+    @Override
     protected List<Replenishment> lease(Instant now, Instant until, int max) {
         return replenishments.lease(now, until, max);
     }

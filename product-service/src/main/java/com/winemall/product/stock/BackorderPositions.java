@@ -28,6 +28,13 @@ class BackorderPositions implements PollingJob {
     }
 
     @Override
+    public String dueCondition() {
+        return """
+                (select true from stock_hold where state = 'WAITING' order by product_id, queue_seq limit 1)
+                """;
+    }
+
+    @Override
     public int handleDue(int max) {
         var moved = stocks.updatePositions(max);
         outbox.add(

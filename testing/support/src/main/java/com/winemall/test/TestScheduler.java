@@ -3,10 +3,12 @@ package com.winemall.test;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import org.springframework.scheduling.support.TaskUtils;
 
@@ -49,10 +51,15 @@ final class TestScheduler extends ThreadPoolTaskScheduler {
             return;
         }
         timers.values().removeIf(ScheduledFuture::isCancelled);
+        var known = Set.copyOf(timers.keySet());
+        runAll(known.stream().filter(timer -> timer.isDueAfter(passed)));
+        // These runs have started the timers of the polling jobs that have become due.
+        runAll(timers.keySet().stream().filter(timer -> !known.contains(timer)));
+    }
+
+    private void runAll(Stream<Timer> due) {
         var runs =
-                timers.keySet().stream()
-                        .filter(timer -> timer.isDueAfter(passed))
-                        .map(timer -> TaskUtils.decorateTaskWithErrorHandler(timer, null, true))
+                due.map(timer -> TaskUtils.decorateTaskWithErrorHandler(timer, null, true))
                         .map(this::submitCompletable)
                         .toArray(CompletableFuture<?>[]::new);
         CompletableFuture.allOf(runs).orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();

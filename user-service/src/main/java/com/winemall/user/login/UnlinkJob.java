@@ -48,6 +48,11 @@ class UnlinkJob extends LeasedJob<UnlinkJob.Unlink> {
     }
 
     @Override
+    public String dueCondition() {
+        return "(select min(due_at) from provider_unlink) <= :now";
+    }
+
+    @Override
     protected List<Unlink> lease(Instant now, Instant until, int max) {
         return jdbc.sql(
                         """

@@ -53,6 +53,11 @@ public class AccountDeletions extends LeasedJob<UUID> {
     }
 
     @Override
+    public String dueCondition() {
+        return "(select min(due_at) from departure) <= :now";
+    }
+
+    @Override
     protected List<UUID> lease(Instant now, Instant until, int max) {
         return jdbc.sql(
                         """

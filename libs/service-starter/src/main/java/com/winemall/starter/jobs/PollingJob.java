@@ -2,13 +2,23 @@ package com.winemall.starter.jobs;
 
 import java.time.Duration;
 
-/// A job that polls a table, and handles the rows that are due. The starter calls each bean of this
-/// type at its interval: one batch is one transaction, and a full batch is followed by the next at
-/// once. A batch that fails is rolled back, logged, and tried again at the next interval.
+/// A job that handles the rows of a table that are due. The starter calls each bean of this type at
+/// its interval while its [#dueCondition] holds: one batch is one transaction, and a full batch is
+/// followed by the next at once. A batch that fails is rolled back, logged, and tried again at the
+/// next interval.
 public interface PollingJob {
 
     /// The name of this job. Logs and metrics have it as `timer`.
     String jobName();
+
+    /// Returns an SQL condition that is true whenever [#handleDue] has work. It may also be true
+    /// without work, which costs an empty run. Null counts as false, and `:now` is the time of the
+    /// service's clock.
+    ///
+    /// The condition is checked several times a second. On a table that grows, write `(select
+    /// min(due_at) from saga) <= :now`, which reads one entry of an index. With `exists`,
+    /// PostgreSQL may expect an early match, and scan the whole table.
+    String dueCondition();
 
     /// Locks and handles rows that are due, in the transaction under way. With `for update skip
     /// locked` any number of instances share the work.
@@ -20,8 +30,12 @@ public interface PollingJob {
         return 500;
     }
 
-    /// The time from the end of one run to the start of the next. A job that has found nothing for
-    /// a while runs at most once a second, until it finds a row again.
+    /// A job that returns false is called outside a transaction, and commits its work itself.
+    default boolean isTransactional() {
+        return true;
+    }
+
+    /// The time from the end of one run to the start of the next.
     default Duration interval() {
         return Duration.ofMillis(250);
     }

@@ -1,39 +1,76 @@
 package com.winemall.starter.jobs;
 
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
+
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.TimeGauge;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.core.task.TaskRejectedException;
+import org.springframework.jdbc.BadSqlGrammarException;
+import org.springframework.jdbc.core.namedparam.NamedParameterJdbcOperations;
+import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 import org.springframework.transaction.support.TransactionOperations;
 
-/// Runs all [PollingJob]s of a service.
+/// Runs the timer of each [PollingJob] while the job's condition holds (ADR 106). One statement
+/// checks the conditions of all jobs of the service, so a job without work costs no transaction and
+/// wakes no thread.
 final class PollingJobScheduler implements SchedulingConfigurer {
 
     private static final Logger log = LoggerFactory.getLogger(PollingJobScheduler.class);
 
-    /// A job is idle when this many runs in a row have found no due rows.
-    private static final int EMPTY_RUNS_UNTIL_IDLE = 120;
-
     private static final Duration IDLE_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration BUSY_INTERVAL = Duration.ofMillis(250);
+
+    /// The service is idle when this many checks in a row have had the same result.
+    static final int CHECKS_UNTIL_IDLE = 150;
+
+    /// The check locks many tables, and so could deadlock with a migration. It gives up before
+    /// PostgreSQL looks for deadlocks, which might abort the migration instead.
+    private static final String LOCK_TIMEOUT = "select set_config('lock_timeout', '200ms', true);";
 
     private final ObjectProvider<PollingJob> jobs;
+    private final TaskScheduler scheduler;
+    private final NamedParameterJdbcOperations jdbc;
     private final TransactionOperations transaction;
     private final MeterRegistry meters;
     private final Clock clock;
 
+    private final List<JobTimer> timers = new ArrayList<>();
+    private @Nullable ScheduledFuture<?> busyChecks;
+    private List<Boolean> lastResult = List.of();
+    private long sameResults;
+    private boolean isFailing;
+
     PollingJobScheduler(
             ObjectProvider<PollingJob> jobs,
+            TaskScheduler scheduler,
+            NamedParameterJdbcOperations jdbc,
             TransactionOperations transaction,
             MeterRegistry meters,
             Clock clock) {
         this.jobs = jobs;
+        this.scheduler = scheduler;
+        this.jdbc = jdbc;
         this.transaction = transaction;
         this.meters = meters;
         this.clock = clock;
@@ -41,54 +78,145 @@ final class PollingJobScheduler implements SchedulingConfigurer {
 
     @Override
     public void configureTasks(ScheduledTaskRegistrar registrar) {
-        jobs.forEach(job -> registrar.addFixedDelayTask(task(job), job.interval()));
+        jobs.forEach(job -> timers.add(new JobTimer(job)));
+        registrar.addFixedDelayTask(this::check, IDLE_INTERVAL);
     }
 
-    /// Creates the task of a job, and its metric `winemall.timer.delay`. The metric grows while
-    /// runs fail, while a run hangs, and while rows become due faster than they are handled.
-    Runnable task(PollingJob job) {
-        var finishedAt = new AtomicLong(clock.millis());
-        TimeGauge.builder(
-                        "winemall.timer.delay",
-                        () -> clock.millis() - finishedAt.get(),
-                        TimeUnit.MILLISECONDS)
-                .description("time since all rows that were due had been handled")
-                .tag("timer", job.jobName())
-                .register(meters);
-        var emptyRuns = new AtomicLong();
-        long runsPerIdleInterval = Math.max(1, IDLE_INTERVAL.dividedBy(job.interval()));
-        return () -> {
-            long run = emptyRuns.incrementAndGet();
-            boolean isIdle = run > EMPTY_RUNS_UNTIL_IDLE;
-            boolean hasRested =
-                    run % runsPerIdleInterval == 0
-                            || clock.millis() - finishedAt.get() >= IDLE_INTERVAL.toMillis();
-            if (isIdle && !hasRested) {
+    private synchronized void check() {
+        var now = clock.instant();
+        var areDue = readConditions(now);
+        sameResults = areDue.equals(lastResult) ? sameResults + 1 : 0;
+        lastResult = areDue;
+        try {
+            for (int i = 0; i < timers.size(); i++) {
+                if (areDue.get(i)) {
+                    timers.get(i).start();
+                } else {
+                    timers.get(i).stop(now);
+                }
+            }
+            setBusy(sameResults < CHECKS_UNTIL_IDLE);
+        } catch (TaskRejectedException e) {
+            log.atDebug().setCause(e).log("timer not started: the service is shutting down");
+        }
+    }
+
+    /// All jobs count as due if the statement fails, so that one faulty condition stops no job.
+    private List<Boolean> readConditions(Instant now) {
+        try {
+            var conditions =
+                    timers.stream()
+                            .map(timer -> "(" + timer.job.dueCondition() + ") is true")
+                            .collect(Collectors.joining(",\n"));
+            var areDue =
+                    jdbc.execute(
+                            LOCK_TIMEOUT + "select array[" + conditions + "]::boolean[]",
+                            Map.of("now", utc(now)),
+                            PollingJobScheduler::readSecondResult);
+            isFailing = false;
+            return Objects.requireNonNull(areDue);
+        } catch (RuntimeException e) {
+            if (!isFailing) {
+                log.atLevel(e instanceof BadSqlGrammarException ? Level.ERROR : Level.WARN)
+                        .setCause(e)
+                        .log("conditions of timers not read; running all timers");
+            }
+            isFailing = true;
+            return Collections.nCopies(timers.size(), true);
+        }
+    }
+
+    private static List<Boolean> readSecondResult(PreparedStatement statement) throws SQLException {
+        statement.execute();
+        statement.getMoreResults();
+        try (var row = statement.getResultSet()) {
+            row.next();
+            return List.of((Boolean[]) row.getArray(1).getArray());
+        }
+    }
+
+    private void setBusy(boolean isBusy) {
+        if (isBusy && busyChecks == null) {
+            busyChecks = schedule(this::check, BUSY_INTERVAL, BUSY_INTERVAL);
+        } else if (!isBusy && busyChecks != null) {
+            busyChecks.cancel(false);
+            busyChecks = null;
+        }
+    }
+
+    private ScheduledFuture<?> schedule(Runnable task, Duration firstDelay, Duration interval) {
+        var start = scheduler.getClock().instant().plus(firstDelay);
+        return scheduler.scheduleWithFixedDelay(task, start, interval);
+    }
+
+    /// The timer of one job, and its metric `winemall.timer.delay`. The metric grows while runs
+    /// fail, while a run hangs, and while rows become due faster than they are handled.
+    private final class JobTimer {
+
+        private final PollingJob job;
+        private final ReentrantLock running = new ReentrantLock();
+        private volatile long caughtUpMillis = clock.millis();
+        private volatile long nextRunNanos = System.nanoTime();
+        private @Nullable ScheduledFuture<?> runs;
+
+        JobTimer(PollingJob job) {
+            this.job = job;
+            TimeGauge.builder(
+                            "winemall.timer.delay",
+                            () -> clock.millis() - caughtUpMillis,
+                            TimeUnit.MILLISECONDS)
+                    .description("time since all rows that were due had been handled")
+                    .tag("timer", job.jobName())
+                    .register(meters);
+        }
+
+        /// The first run begins at once, unless the last one has ended less than an interval ago.
+        void start() {
+            if (runs == null) {
+                var delay = Duration.ofNanos(Math.max(0, nextRunNanos - System.nanoTime()));
+                runs = schedule(this::run, delay, job.interval());
+            }
+        }
+
+        /// Does nothing during a run. Otherwise each new timer would block one more thread behind
+        /// a run that hangs.
+        void stop(Instant now) {
+            if (running.isLocked()) {
                 return;
             }
+            caughtUpMillis = now.toEpochMilli();
+            if (runs != null) {
+                runs.cancel(false);
+                runs = null;
+            }
+        }
+
+        private void run() {
+            running.lock();
             try {
-                if (handleAllDue(job)) {
-                    emptyRuns.set(0);
-                }
-                finishedAt.set(clock.millis());
+                handleAllDue();
+                caughtUpMillis = clock.millis();
             } catch (RuntimeException e) {
                 log.atError()
                         .addKeyValue("timer", job.jobName())
                         .setCause(e)
                         .log("timer failed; retrying at its next interval");
+            } finally {
+                nextRunNanos = System.nanoTime() + job.interval().toNanos();
+                running.unlock();
             }
-        };
-    }
+        }
 
-    /// @return whether any row was due
-    private boolean handleAllDue(PollingJob job) {
-        int max = job.batchMax();
-        boolean wasAnyDue = false;
-        int handled;
-        do {
-            handled = transaction.execute(_ -> job.handleDue(max));
-            wasAnyDue |= handled > 0;
-        } while (handled >= max);
-        return wasAnyDue;
+        private void handleAllDue() {
+            var batches =
+                    job.isTransactional()
+                            ? transaction
+                            : TransactionOperations.withoutTransaction();
+            int max = job.batchMax();
+            int handled;
+            do {
+                handled = batches.execute(_ -> job.handleDue(max));
+            } while (handled >= max);
+        }
     }
 }

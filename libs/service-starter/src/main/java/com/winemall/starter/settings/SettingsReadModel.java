@@ -5,8 +5,9 @@ import com.winemall.settings.InitialSettings;
 import com.winemall.settings.SavedSettings;
 import com.winemall.settings.ShopSettings;
 import com.winemall.starter.LoadedAtStart;
+import com.winemall.starter.jobs.PollingJob;
+import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -15,12 +16,11 @@ import org.slf4j.LoggerFactory;
 import org.springframework.core.env.Environment;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.scheduling.annotation.Scheduled;
 
 /// Keeps the last published settings in the service's database and in memory, so the service needs
 /// neither their owner nor Kafka to work or to start. Only one instance receives a change, and all
 /// instances therefore look for a newer row every second.
-public class SettingsReadModel extends LoadedAtStart implements CurrentSettings {
+public class SettingsReadModel extends LoadedAtStart implements CurrentSettings, PollingJob {
 
     private static final Logger log = LoggerFactory.getLogger(SettingsReadModel.class);
 
@@ -92,8 +92,28 @@ public class SettingsReadModel extends LoadedAtStart implements CurrentSettings 
         return Optional.ofNullable(now.document()).filter(_ -> now.settings().version() > version);
     }
 
-    @Scheduled(fixedDelay = 1, timeUnit = TimeUnit.SECONDS)
-    void refreshOnTimer() {
+    @Override
+    public String jobName() {
+        return "settings";
+    }
+
+    @Override
+    public Duration interval() {
+        return Duration.ofSeconds(1);
+    }
+
+    @Override
+    public boolean isTransactional() {
+        return false;
+    }
+
+    @Override
+    public String dueCondition() {
+        return "(select max(version) from shop_settings) > " + get().version();
+    }
+
+    @Override
+    public int handleDue(int max) {
         try {
             refresh();
             isFailing.set(false);
@@ -104,6 +124,7 @@ public class SettingsReadModel extends LoadedAtStart implements CurrentSettings 
                         .log("shop settings not read; the last version stays in force");
             }
         }
+        return 0;
     }
 
     @Override

@@ -128,6 +128,11 @@ class LeasedJobTest {
         }
 
         @Override
+        public String dueCondition() {
+            return "true";
+        }
+
+        @Override
         protected synchronized List<Integer> lease(Instant now, Instant until, int max) {
             var due =
                     dueAt.keySet().stream()

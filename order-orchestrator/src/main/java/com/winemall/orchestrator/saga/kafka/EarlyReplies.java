@@ -90,6 +90,11 @@ public class EarlyReplies implements PollingJob {
         return "early-replies";
     }
 
+    @Override
+    public String dueCondition() {
+        return "exists (select from early_reply)";
+    }
+
     /// Sends before the commit: after a crash in between, the replies are sent twice, which is
     /// harmless.
     @Override

@@ -25,6 +25,11 @@ class AdjustmentTimer implements PollingJob {
     }
 
     @Override
+    public String dueCondition() {
+        return "(select min(due_at) from order_reduction) <= :now";
+    }
+
+    @Override
     public int handleDue(int max) {
         var due = adjustments.dueOrders(clock.instant(), max);
         batches.changeAll(due, batch -> batch.all().forEach(it -> it.adjustments().handleDue()));

@@ -1,6 +1,7 @@
 package com.winemall.order.payments.refund;
 
 import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.DueConditions;
 import com.winemall.order.orders.OrderBatchListener;
 import com.winemall.order.orders.OrderBatches;
 import com.winemall.order.orders.Orders;
@@ -68,6 +69,11 @@ class RefundJob extends LeasedJob<Refund> implements PaymentRefunds, OrderBatchL
     @Override
     public void lookNow(OrderId order) {
         refunds.lookNow(order, clock.instant());
+    }
+
+    @Override
+    public String dueCondition() {
+        return DueConditions.REFUNDS;
     }
 
     @Override

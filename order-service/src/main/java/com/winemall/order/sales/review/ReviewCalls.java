@@ -48,6 +48,11 @@ class ReviewCalls extends LeasedJob<Reviews.Due> {
     }
 
     @Override
+    public String dueCondition() {
+        return "(select min(due_at) from order_review) <= :now";
+    }
+
+    @Override
     protected List<Reviews.Due> lease(Instant now, Instant until, int max) {
         return reviews.lease(now, until, max);
     }

@@ -1,17 +1,16 @@
 package com.winemall.starter.messaging.outbox;
 
+import com.winemall.starter.jobs.PollingJob;
 import com.winemall.starter.messaging.MessagesNotSent;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.scheduling.annotation.Scheduled;
 
 /// Sends messages that a crash, an outage or a [RushDetector] left in the outbox, and measures how
 /// many wait.
-class OutboxSweeper {
+class OutboxSweeper implements PollingJob {
 
     private static final Logger log = LoggerFactory.getLogger(OutboxSweeper.class);
 
@@ -38,7 +37,35 @@ class OutboxSweeper {
                 .register(meters);
     }
 
-    @Scheduled(fixedDelay = 1, timeUnit = TimeUnit.SECONDS)
+    @Override
+    public String jobName() {
+        return "outbox";
+    }
+
+    @Override
+    public Duration interval() {
+        return Duration.ofSeconds(1);
+    }
+
+    @Override
+    public boolean isTransactional() {
+        return false;
+    }
+
+    /// One more sweep follows when the table has become empty, and sets the gauges to zero.
+    @Override
+    public String dueCondition() {
+        return depth.waiting() + depth.parked() > 0
+                ? "true"
+                : "(select min(id) from outbox) is not null";
+    }
+
+    @Override
+    public int handleDue(int max) {
+        sweep();
+        return 0;
+    }
+
     void sweep() {
         try {
             while (sender.sweep() == limits.batchMax()) {
