@@ -20,7 +20,7 @@ class AuditJobs {
     static final Duration LEASE = Duration.ofSeconds(30);
 
     /// Releases that follow each other must not keep the audit from running.
-    static final Duration POSTPONEMENT_MAX = Duration.ofMinutes(5);
+    static final Duration POSTPONEMENT_MAX = Duration.ofMinutes(15);
 
     private final JdbcClient jdbc;
     private final Clock clock;

@@ -25,8 +25,8 @@ class AuditTimingIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"30, 600, true", "-30, 600, true", "-600, 30, true", "-120, 120, false"})
-    void a_release_is_starting_for_a_minute_around_each_of_its_openings(
+    @CsvSource({"240, 600, true", "-240, 600, true", "-600, 240, true", "-360, 360, false"})
+    void a_release_is_starting_for_five_minutes_around_each_of_its_openings(
             int secondsToStart, int secondsToTier, boolean isStarting) {
         jdbc.sql("lock table sale in exclusive mode").update();
         jdbc.sql("update sale set status = 'CLOSED'").update();

@@ -14,7 +14,7 @@ public interface AuditTimingApi {
 
     /// @param dataLosses keep all orders in the shop until an audit of everything, begun after this
     ///   answer, names them in its [Doubts]
-    /// @param isReleaseStarting whether a crowd is about to enter a release, or has just done so
+    /// @param isReleaseStarting whether a crowd is arriving for a release, entering it, or paying
     record AuditTiming(
             @JsonProperty("rewinds") Set<NoticedDataLoss> dataLosses, boolean isReleaseStarting) {}
 }

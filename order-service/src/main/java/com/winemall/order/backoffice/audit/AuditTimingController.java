@@ -29,7 +29,8 @@ class AuditTimingController implements AuditTimingApi {
         return new AuditTiming(shippingStop.readyForAudit(), isReleaseStarting());
     }
 
-    /// Whether a release, or one of its tiers, opens or has opened within a minute of now.
+    /// Whether a release, or one of its tiers, opens or has opened within five minutes of now. Its
+    /// crowd arrives before that opening, and its winners pay after it.
     private boolean isReleaseStarting() {
         return jdbc.sql(
                         """
@@ -40,8 +41,8 @@ class AuditTimingController implements AuditTimingApi {
                                 union all
                                 select (tier ->> 'opensAt')::timestamptz
                                 from jsonb_array_elements(tiers) as tier) as opening (at)
-                            where kind = 'RELEASE' and status in ('SCHEDULED', 'ALLOTTING', 'OPEN')
-                              and opening.at between :now - interval '1 minute' and :now + interval '1 minute')
+                            where kind = 'RELEASE' and status <> 'CLOSED'
+                              and opening.at between :now - interval '5 minutes' and :now + interval '5 minutes')
                         """)
                 .param("now", utc(clock.instant()))
                 .query(Boolean.class)
