@@ -2,6 +2,7 @@ package com.winemall.starter;
 
 import java.time.Duration;
 import java.util.Objects;
+import java.util.concurrent.BlockingQueue;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.SmartLifecycle;
 
@@ -13,6 +14,9 @@ public abstract class Worker implements SmartLifecycle {
     private volatile @Nullable Thread thread;
     private volatile boolean running;
 
+    private final Object takeLock = new Object();
+    private boolean isTaking;
+
     /// @param name of the thread
     protected Worker(String name) {
         this.name = name;
@@ -20,6 +24,30 @@ public abstract class Worker implements SmartLifecycle {
 
     /// Returns soon after [#isRunning] has become false.
     protected abstract void work() throws InterruptedException;
+
+    /// Waits for the next item without a timeout, so that an idle worker uses no processor time.
+    /// Only the worker's own thread may call this.
+    ///
+    /// @return null if the worker is being stopped and the queue is empty
+    protected final <T> @Nullable T take(BlockingQueue<T> queue) {
+        synchronized (takeLock) {
+            if (!running) {
+                return queue.poll();
+            }
+            isTaking = true;
+        }
+        try {
+            return queue.take();
+        } catch (InterruptedException _) {
+            return queue.poll();
+        } finally {
+            synchronized (takeLock) {
+                isTaking = false;
+                // An interrupt that came together with an item must not disturb the work on it.
+                var _ = Thread.interrupted();
+            }
+        }
+    }
 
     @Override
     public void start() {
@@ -29,7 +57,7 @@ public abstract class Worker implements SmartLifecycle {
 
     @Override
     public void stop() {
-        running = false;
+        requestStop();
         try {
             Objects.requireNonNull(thread).join();
         } catch (InterruptedException _) {
@@ -41,7 +69,7 @@ public abstract class Worker implements SmartLifecycle {
     ///
     /// @return whether the work was finished in time
     protected final boolean stopWithin(Duration timeout) {
-        running = false;
+        requestStop();
         var working = Objects.requireNonNull(thread);
         try {
             if (working.join(timeout)) {
@@ -57,6 +85,15 @@ public abstract class Worker implements SmartLifecycle {
     @Override
     public final boolean isRunning() {
         return running;
+    }
+
+    private void requestStop() {
+        synchronized (takeLock) {
+            running = false;
+            if (isTaking) {
+                Objects.requireNonNull(thread).interrupt();
+            }
+        }
     }
 
     private void workOn() {

@@ -7,7 +7,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class WorkerTest {
 
@@ -54,6 +56,33 @@ class WorkerTest {
         assertThat(worker.stopWithin(Duration.ofSeconds(20))).isTrue();
 
         assertThat(told).containsExactly(NAME, "ended");
+    }
+
+    @Test
+    @Timeout(20)
+    void stopping_ends_the_wait_for_an_item_but_interrupts_no_work() {
+        var queue = new LinkedBlockingQueue<String>();
+        var worker =
+                new Worker(NAME) {
+                    @Override
+                    protected void work() {
+                        for (var item = take(queue); item != null; item = take(queue)) {
+                            told.add(Thread.currentThread().isInterrupted() ? "interrupted" : item);
+                        }
+                    }
+                };
+
+        for (int i = 0; i < 200; i++) {
+            worker.start();
+            queue.add("item");
+            while (!queue.isEmpty()) {
+                Thread.onSpinWait();
+            }
+            queue.add("item");
+            worker.stop();
+        }
+
+        assertThat(told).hasSize(400).containsOnly("item");
     }
 
     private final class Busy extends Worker {

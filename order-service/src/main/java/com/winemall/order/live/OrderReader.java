@@ -16,7 +16,6 @@ import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingDeque;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,7 +27,6 @@ final class OrderReader extends Worker {
     private static final Logger log = LoggerFactory.getLogger(OrderReader.class);
 
     private static final int BATCH_MAX = 200;
-    private static final long IDLE_LOOK_MILLIS = 200;
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
     /// A page is sent at most so many orders when it connects.
@@ -74,9 +72,9 @@ final class OrderReader extends Worker {
     }
 
     @Override
-    protected void work() throws InterruptedException {
+    protected void work() {
         while (isRunning()) {
-            var first = requests.poll(IDLE_LOOK_MILLIS, TimeUnit.MILLISECONDS);
+            var first = take(requests);
             if (first != null) {
                 Set<Id<?>> batch = new LinkedHashSet<>();
                 batch.add(first);

@@ -11,7 +11,6 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -26,7 +25,6 @@ import org.springframework.transaction.support.TransactionOperations;
 public final class GroupCommit<T, R> extends Worker {
 
     private static final Logger log = LoggerFactory.getLogger(GroupCommit.class);
-    private static final long POLL_MILLIS = 200;
 
     /// So many waiting items end a pause. Larger batches would save little more, and the gateway
     /// sends only 32 ordinary requests at a time, so no further ones might come.
@@ -106,11 +104,11 @@ public final class GroupCommit<T, R> extends Worker {
     }
 
     @Override
-    protected void work() throws InterruptedException {
+    protected void work() {
         List<Waiting<T, R>> batch = new ArrayList<>();
         while (isRunning() || !queue.isEmpty()) {
             try {
-                var first = queue.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
+                var first = take(queue);
                 if (first == null) {
                     continue;
                 }
