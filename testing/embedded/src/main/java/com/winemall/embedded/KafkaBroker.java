@@ -118,7 +118,10 @@ public final class KafkaBroker implements AutoCloseable {
                         Map.entry("share.coordinator.state.topic.min.isr", "1"),
                         Map.entry("group.initial.rebalance.delay.ms", "0"),
                         Map.entry("metric.reporters", ""),
+                        // Otherwise an idle controller writes an empty record twice a second.
+                        Map.entry("metadata.max.idle.interval.ms", "0"),
                         // The defaults are for large machines.
+                        Map.entry("group.coordinator.threads", "1"),
                         Map.entry("num.network.threads", "2"),
                         Map.entry("num.io.threads", "4"),
                         Map.entry("log.cleaner.dedupe.buffer.size", "8388608"),

@@ -29,6 +29,10 @@ public final class PollConsumers implements SmartLifecycle {
     private static final Duration OFFSET_COMMIT_INTERVAL = Duration.ofMillis(250);
     private static final Duration REFUSAL_RETRY_INTERVAL = Duration.ofSeconds(3);
 
+    /// A record or a shutdown ends a poll at once. Empty polls should be rare, because Spring wakes
+    /// the thread many times during the pause that follows each of them.
+    private static final Duration BATCHED_POLL_TIMEOUT = Duration.ofMinutes(1);
+
     private final List<PollConsumer<?>> consumers;
     private final List<ConcurrentMessageListenerContainer<String, byte[]>> containers;
     private final ConsumerGroupLeaver groups;
@@ -200,7 +204,10 @@ public final class PollConsumers implements SmartLifecycle {
                 settings.setPollTimeout(OFFSET_COMMIT_INTERVAL.toMillis());
             }
             // Each poll commits its own offsets, so an idle consumer need not wake up for them.
-            case BATCHED -> settings.setAckMode(AckMode.BATCH);
+            case BATCHED -> {
+                settings.setAckMode(AckMode.BATCH);
+                settings.setPollTimeout(BATCHED_POLL_TIMEOUT.toMillis());
+            }
         }
     }
 }
