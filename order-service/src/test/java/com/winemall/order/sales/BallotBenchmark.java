@@ -65,6 +65,7 @@ class BallotBenchmark {
         }
         List<Long> orders = new ArrayList<>();
         long listing = whileSelling(ballot, "listClosesAt", "LISTED", orders);
+        skipAnnouncement(ballot);
         long drawing = whileSelling(ballot, "drawAt", "DRAWN", orders);
         assertThat(
                         jdbc.sql("select count(*) from sale_order where offer_id = ?")
@@ -89,6 +90,20 @@ class BallotBenchmark {
                 memory.getHeapMemoryUsage().getUsed() >> 20,
                 memory.getHeapMemoryUsage().getMax() >> 20);
         return drawing;
+    }
+
+    /// The list's hash reaches 200,000 entrants in the first seven minutes of the hour before a
+    /// real draw. The clock skips that hour here, so the cursor moves to the last entrant, too.
+    private void skipAnnouncement(SaleId ballot) {
+        jdbc.sql(
+                        """
+                        update ballot
+                        set progress = jsonb_set(progress, '{cursor,after}',
+                                (select to_jsonb(max(person)) from ballot_entry where offer_id = :offer))
+                        where offer_id = (select id from sale where id = :offer for no key update)
+                        """)
+                .param("offer", ballot.value())
+                .update();
     }
 
     private long whileSelling(SaleId ballot, String term, String stage, List<Long> orders) {
