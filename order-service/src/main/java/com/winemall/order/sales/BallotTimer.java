@@ -26,7 +26,8 @@ class BallotTimer implements PollingJob {
 
     private static final Logger log = LoggerFactory.getLogger(BallotTimer.class);
 
-    private static final LockedBallot.PageSizes SIZES = new LockedBallot.PageSizes(1_000, 100, 500);
+    private static final LockedBallot.PageSizes SIZES =
+            new LockedBallot.PageSizes(100_000, 1_000, 100, 500);
 
     private final Ballots ballots;
     private final SaleChanges changes;

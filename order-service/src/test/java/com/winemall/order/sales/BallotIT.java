@@ -22,6 +22,7 @@ import com.winemall.firstcome.pool.Lottery;
 import com.winemall.order.Concurrently;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
+import com.winemall.order.sales.core.BallotLot;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTopic;
 import java.text.ParseException;
@@ -47,13 +48,15 @@ class BallotIT {
 
     private final JdbcClient jdbc;
     private final HeldBeacon beacon;
+    private final Ballots ballots;
     @AutoClose private final Shop shop;
     @AutoClose private final Merchant merchant;
     @AutoClose private final TestTopic<SaleNotice> notices = TestTopic.open(Topics.ORDER_QUEUES);
 
-    BallotIT(@LocalServerPort int port, JdbcClient jdbc, HeldBeacon beacon) {
+    BallotIT(@LocalServerPort int port, JdbcClient jdbc, HeldBeacon beacon, Ballots ballots) {
         this.jdbc = jdbc;
         this.beacon = beacon;
+        this.ballots = ballots;
         shop = new Shop(port);
         merchant = new Merchant(shop.admin, jdbc);
     }
@@ -231,6 +234,34 @@ class BallotIT {
         var broken = shop.brokenChecks();
         jdbc.sql(forgery).params("OUTCOMES", ballot.value(), "HIDDEN").update();
         assertThat(broken).anyMatch(it -> it.contains("BALLOT_OUTCOMES_MATCH_ORDERS"));
+    }
+
+    @Test
+    void the_database_scores_valid_entries_page_by_page_and_restores_missing_places() {
+        var ballot = merchant.opened(plan().ballot(false));
+        jdbc.sql(
+                        """
+                        insert into ballot_entry (offer_id, customer_id, person, units, accepts_fewer,
+                                                  withdrawn, excluded_by, entered_at)
+                        select ?, gen_random_uuid(), n, array[n], false, n = 6, case n when 7 then 'Ann' end, now()
+                        from generate_series(0, 7) as n
+                        """)
+                .param(ballot.value())
+                .update();
+        var records = ballots.recordsOf(ballot);
+        records.scoreLots(ballot, 0, "seed", 2, 2);
+        jdbc.sql("update ballot_lot set place = 0 where sale_id = ?").param(ballot.value()).update();
+        assertThat(records.hasLotsWithoutPlace(ballot)).isTrue();
+
+        assertThat(records.scoreLots(ballot, 0, "seed", 0, 3)).isEqualTo(3);
+        assertThat(records.scoreLots(ballot, 0, "seed", 3, 3)).isEqualTo(2);
+
+        assertThat(records.hasLotsWithoutPlace(ballot)).isFalse();
+        var lots = records.lots(ballot, "", 10);
+        assertThat(lots).extracting(BallotLot::place).containsExactly(1, 2, 3, 4, 5);
+        assertThat(lots).extracting(BallotLot::units).containsExactlyInAnyOrder(1, 2, 3, 4, 5);
+        assertThat(lots).allMatch(it -> it.score().equals(Lottery.hash("seed:" + it.units())));
+        cancelSale("/api/events/" + ballot);
     }
 
     @Test

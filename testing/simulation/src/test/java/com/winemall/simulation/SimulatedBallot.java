@@ -105,6 +105,38 @@ final class SimulatedBallot implements BallotRecords {
     }
 
     @Override
+    public int scoreLots(SaleId item, int position, String seed, int afterPlace, int max) {
+        var byScore = new TreeMap<String, BallotEntry>();
+        entries.values().stream()
+                .filter(it -> it.units().get(position) > 0 && !it.excluded())
+                .forEach(it -> byScore.put(Lottery.hash(seed + ":" + it.person()), it));
+        var page = byScore.keySet().stream().skip(afterPlace).limit(max).toList();
+        int place = afterPlace;
+        for (var score : page) {
+            var entry = byScore.get(score);
+            lots.put(
+                    score,
+                    new BallotLot(
+                            item,
+                            score,
+                            entry.customerId(),
+                            entry.units().get(position),
+                            entry.acceptsFewer(),
+                            ++place,
+                            0,
+                            0,
+                            false,
+                            null));
+        }
+        return page.size();
+    }
+
+    @Override
+    public boolean hasLotsWithoutPlace(SaleId item) {
+        return of(item).anyMatch(it -> it.place() == 0);
+    }
+
+    @Override
     public void storeLots(List<BallotLot> changed) {
         changed.forEach(it -> lots.put(it.score(), it));
     }

@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 final class SimulatedSale implements SimulatedService {
 
     /// Small pages give each step of a ballot several transactions.
-    private static final LockedBallot.PageSizes PAGES = new LockedBallot.PageSizes(3, 2, 2);
+    private static final LockedBallot.PageSizes PAGES = new LockedBallot.PageSizes(4, 3, 2, 2);
 
     private static final int BALLOT_STEPS_PER_TICK = 3;
 

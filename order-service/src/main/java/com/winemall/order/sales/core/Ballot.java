@@ -62,9 +62,9 @@ public record Ballot(
         LISTING,
         /// The entrants get the list's hash, and the draw waits for its time and for the beacon.
         LISTED,
-        /// Each entry gets a lot with a score for each of its wines.
+        /// Each entry gets a lot with a score and a place for each of its wines.
         SCORING,
-        /// The lots get their places and their units, wine by wine.
+        /// The lots win units in the order of their places, wine by wine.
         RANKING,
         /// The winners get their orders.
         ORDERING,
@@ -76,7 +76,7 @@ public record Ballot(
 
     /// Where the next transaction goes on with the step.
     ///
-    /// @param item the index of the wine that is being ranked
+    /// @param item the index of the wine that is being scored or ranked
     /// @param after the last person or score that was handled; empty at the start
     /// @param place of the last lot of that wine
     /// @param won the units of that wine that earlier lots have won

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param score the lowest comes first
 /// @param units that the customer asks for
-/// @param place from 1; 0 until the lot is ranked
+/// @param place from 1; a lot that version 1.0.0 has scored has 0 until it is ranked
 /// @param won the units in the published result
 /// @param granted the units of its order. They differ from `won` if the shop has lost bottles, or
 ///   if the lot was the next one when units came back

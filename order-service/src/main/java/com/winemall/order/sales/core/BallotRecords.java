@@ -44,6 +44,17 @@ public interface BallotRecords {
 
     void append(BallotFile.Kind file, List<String> lines);
 
+    /// Stores the lots of the next places, or only the place of a lot that exists. Each entry that
+    /// asks for the wine and is neither withdrawn nor excluded has a lot, whose score is the
+    /// [Lottery#hash(String)] of `seed:person`.
+    ///
+    /// @param position of the wine among the units of an entry, from 0
+    /// @return how many lots were stored
+    int scoreLots(SaleId item, int position, String seed, int afterPlace, int max);
+
+    /// Only version 1.0.0 stores such lots.
+    boolean hasLotsWithoutPlace(SaleId item);
+
     /// Inserts or replaces lots.
     void storeLots(List<BallotLot> lots);
 

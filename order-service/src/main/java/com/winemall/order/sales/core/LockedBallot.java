@@ -178,40 +178,23 @@ public final class LockedBallot {
         }
     }
 
+    /// Version 1.0.0 scores person by person and stores no places. Its position in `after` is kept,
+    /// so that a draw ends although both versions take turns. Each of its steps resets `item` and
+    /// `place`, so the places that it has overwritten are stored again.
     private void score() {
-        var entries = records.entries(cursor.after(), sizes.lots());
-        var lottery = records.lottery();
-        var randomness = beacon == null ? "" : beacon.randomness();
-        for (int i = 0; i < offer.items().size(); i++) {
-            var item = offer.items().get(i);
-            List<BallotLot> lots = new ArrayList<>();
-            for (var entry : entries) {
-                int units = entry.units().get(i);
-                if (units > 0 && !entry.excluded()) {
-                    var score =
-                            lottery.lotOf(
-                                    randomness
-                                            + ":"
-                                            + item.plan.productId()
-                                            + ":"
-                                            + entry.person());
-                    lots.add(
-                            new BallotLot(
-                                    item.id,
-                                    score,
-                                    entry.customerId(),
-                                    units,
-                                    entry.acceptsFewer(),
-                                    0,
-                                    0,
-                                    0,
-                                    false,
-                                    null));
-                }
-            }
-            records.storeLots(lots);
+        if (cursor.item() == offer.items().size()) {
+            begin(Step.RANKING);
+            return;
         }
-        goOnAfter(entries, Step.RANKING);
+        var item = offer.items().get(cursor.item());
+        var randomness = beacon == null ? "" : beacon.randomness();
+        var seed = records.lottery().secret() + ":" + randomness + ":" + item.plan.productId();
+        int scored = records.scoreLots(item.id, cursor.item(), seed, cursor.place(), sizes.scores());
+        cursor =
+                scored < sizes.scores()
+                        ? new Cursor(cursor.item() + 1, cursor.after(), 0, 0, 0, "")
+                        : new Cursor(
+                                cursor.item(), cursor.after(), cursor.place() + scored, 0, 0, "");
     }
 
     /// The result depends only on the published list, the secret and the beacon.
@@ -233,18 +216,23 @@ public final class LockedBallot {
         var atLimit = orders.whoWonEnough(lots);
         int place = cursor.place();
         int won = cursor.won();
-        List<BallotLot> ranked = new ArrayList<>();
+        List<BallotLot> changed = new ArrayList<>();
         for (var lot : lots) {
             int units = atLimit.contains(lot.customerId()) ? 0 : lot.takesOf(quantity - won);
-            ranked.add(lot.ranked(++place, units));
+            var ranked = lot.ranked(++place, units);
+            if (!ranked.equals(lot)) {
+                changed.add(ranked);
+            }
             if (units > 0) {
                 won += units;
-                file.addWin(item.plan.productId(), ranked.getLast());
+                file.addWin(item.plan.productId(), ranked);
             }
         }
-        records.storeLots(ranked);
+        records.storeLots(changed);
+        boolean isFinished =
+                lots.isEmpty() || (won == quantity && !records.hasLotsWithoutPlace(item.id));
         cursor =
-                lots.isEmpty()
+                isFinished
                         ? new Cursor(cursor.item() + 1, "", 0, 0, file.lines(), file.lastHash())
                         : new Cursor(
                                 cursor.item(),
@@ -305,7 +293,11 @@ public final class LockedBallot {
                                         wine));
             }
         }
-        goOnAfter(entries, Step.SERVING);
+        if (entries.isEmpty()) {
+            begin(Step.SERVING);
+        } else {
+            continueAfter(entries);
+        }
     }
 
     /// Tells a winner in the published result that the shop has lost bottles of the win.
@@ -344,14 +336,6 @@ public final class LockedBallot {
         return entries.stream().map(BallotEntry::customerId).toList();
     }
 
-    private void goOnAfter(List<BallotEntry> page, Step next) {
-        if (page.isEmpty()) {
-            begin(next);
-        } else {
-            continueAfter(page);
-        }
-    }
-
     private void continueAfter(List<BallotEntry> page) {
         cursor = new Cursor(0, page.getLast().person(), 0, 0, 0, "");
     }
@@ -381,5 +365,8 @@ public final class LockedBallot {
     }
 
     /// How much one transaction handles.
-    public record PageSizes(int lots, int orders, int notices) {}
+    ///
+    /// @param scores the lots that are scored. They never leave the database, which sorts all
+    ///   entries for each page, so this page is much larger than the others
+    public record PageSizes(int scores, int lots, int orders, int notices) {}
 }

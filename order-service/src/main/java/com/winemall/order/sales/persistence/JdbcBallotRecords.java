@@ -160,6 +160,36 @@ record JdbcBallotRecords(SaleId offer, JdbcClient jdbc, Lotteries lotteries, Buy
     }
 
     @Override
+    public int scoreLots(SaleId item, int position, String seed, int afterPlace, int max) {
+        return sql("""
+        insert into ballot_lot (offer_id, sale_id, score, customer_id, units, accepts_fewer,
+                                place, won, granted, passed)
+        select :offer, :item, encode(hash, 'hex'), customer_id, units, accepts_fewer,
+               :after + row_number() over (order by hash), 0, 0, false
+        from (select sha256(convert_to(:seed || ':' || person, 'UTF8')) as hash, customer_id,
+                     units[(:index)] as units, accepts_fewer
+              from ballot_entry
+              where offer_id = :offer and units[(:index)] > 0 and not withdrawn and excluded_by is null
+              order by hash offset :after limit :max) as page
+        on conflict (sale_id, score) do update set place = excluded.place
+        """)
+                .param("item", item.value())
+                .param("index", position + 1)
+                .param("seed", seed)
+                .param("after", afterPlace)
+                .param("max", max)
+                .update();
+    }
+
+    @Override
+    public boolean hasLotsWithoutPlace(SaleId item) {
+        return sql("select exists (select from ballot_lot where sale_id = :item and place = 0)")
+                .param("item", item.value())
+                .query(Boolean.class)
+                .single();
+    }
+
+    @Override
     public void storeLots(List<BallotLot> lots) {
         sql("""
         insert into ballot_lot (offer_id, sale_id, score, customer_id, units, accepts_fewer,

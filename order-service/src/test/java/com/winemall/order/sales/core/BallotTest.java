@@ -93,6 +93,48 @@ class BallotTest {
     }
 
     @Test
+    void the_ranking_ends_with_the_last_bottle_and_rewrites_no_lot_that_has_lost() {
+        open(1);
+        IntStream.range(0, 6).forEach(i -> enter(i, false, 1));
+        runTo(Step.RANKING);
+        var second = tables.of(ID).toList().get(1);
+
+        step();
+
+        assertThat(step().step()).isEqualTo(Step.ORDERING);
+        assertThat(tables.lots.get(second.score())).isSameAs(second);
+        assertThat(tables.of(ID)).extracting(BallotLot::place).containsExactly(1, 2, 3, 4, 5, 6);
+    }
+
+    @Test
+    void lots_that_version_1_0_0_has_scored_get_their_places_also_after_the_last_bottle() {
+        open(1);
+        IntStream.range(0, 6).forEach(i -> enter(i, false, 1));
+        runTo(Step.RANKING);
+        tables.lots.replaceAll((_, lot) -> lot.place() % 4 == 1 ? lot.ranked(0, 0) : lot);
+
+        runTo(Step.SERVING);
+
+        assertThat(ordered()).containsExactly("0:[1]");
+        assertThat(tables.of(ID)).extracting(BallotLot::place).containsExactly(1, 2, 3, 4, 5, 6);
+    }
+
+    @Test
+    void the_scoring_begins_again_after_a_step_of_version_1_0_0_and_keeps_its_position() {
+        open(1);
+        IntStream.range(0, 3).forEach(i -> enter(i, false, 1));
+        runTo(Step.SCORING);
+        var list = step().list();
+        var cursor = new Ballot.Cursor(0, tables.entries.firstKey(), 0, 0, 0, "");
+        tables.lots.replaceAll((_, lot) -> lot.ranked(0, 0));
+        tables.store(new Ballot(Step.SCORING, DRAW, cursor, list, ROUND, null, List.of()));
+
+        assertThat(step().cursor().after()).isEqualTo(cursor.after());
+        assertThat(step().cursor().after()).isEqualTo(cursor.after());
+        assertThat(tables.of(ID)).extracting(BallotLot::place).containsExactly(1, 2, 3);
+    }
+
+    @Test
     void both_files_are_chained_and_have_all_that_the_draw_depends_on() {
         winsMax = 1;
         open(2);
@@ -930,7 +972,7 @@ class BallotTest {
     }
 
     private Ballot ballot(Function<LockedBallot, Ballot> rule) {
-        var sizes = new LockedBallot.PageSizes(2, 2, 2);
+        var sizes = new LockedBallot.PageSizes(2, 2, 2, 2);
         return change(it -> rule.apply(new LockedBallot(it, sizes, (_, hash) -> "signed " + hash)));
     }
 
