@@ -62,8 +62,7 @@ public record BoxRules(Order order, OrderBatch batch) {
             return new Outcome.TooCheap();
         }
         order.setDeliveryRate(offer.rateFor(order, destination));
-        new VatRules(order, batch).moveTo(destination);
-        order.handover().choose(destination, 0);
+        order.handover().choose(destination, 0, batch);
 
         order.handover().setBox(first.id());
         first.handover().setBox(first.id());
@@ -119,8 +118,7 @@ public record BoxRules(Order order, OrderBatch batch) {
         var outcome = rulesOf(order).changeAddress(wanted, byStaff);
         if (outcome instanceof Outcome.Done) {
             for (var other : others) {
-                new VatRules(other, batch).moveTo(wanted);
-                other.handover().changeAddress(wanted);
+                other.handover().changeAddress(wanted, batch);
                 if (other.status() == OrderStatus.PREPARING) {
                     batch.publish(OrderEvents.addressChanged(other, byStaff, batch.settings));
                 }

@@ -26,8 +26,7 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
             if (isDearer(wanted)) {
                 return new Outcome.ZoneIsFixed();
             }
-            vat().moveTo(wanted);
-            order.handover().choose(wanted, order.bill().deliveryCost());
+            order.handover().choose(wanted, order.bill().deliveryCost(), batch);
             return new Outcome.Done(order);
         }
         if (order.status() != OrderStatus.NOTPAYED) {
@@ -45,8 +44,7 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
                         && !wanted.equals(order.fulfilment());
         long deliveryCost = deliveryCostWith(wanted);
         order.setDeliveryRate(settings().rateFor(order, wanted));
-        vat().moveTo(wanted);
-        order.handover().choose(wanted, deliveryCost);
+        order.handover().choose(wanted, deliveryCost, batch);
         order.billing()
                 .setBasis(order.billing().basis().withSent(settings().chargesDelivery(wanted)));
         if (changesStore) {
@@ -107,8 +105,7 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
         if (!keepsItsPrice(wanted, byStaff)) {
             return new Outcome.ZoneIsFixed();
         }
-        vat().moveTo(wanted);
-        order.handover().changeAddress(wanted);
+        order.handover().changeAddress(wanted, batch);
         if (isPaid) {
             batch.publish(OrderEvents.addressChanged(order, byStaff, batch.settings));
         }
@@ -157,11 +154,8 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
                 order.status() == OrderStatus.PAYING || order.status() == OrderStatus.PREPARING;
         return isPaid
                 && order.fulfilment() != null
-                && (!order.handover().goesToCountryOf(wanted) || vat().changesAt(wanted));
-    }
-
-    private VatRules vat() {
-        return new VatRules(order, batch);
+                && (!order.handover().goesToCountryOf(wanted)
+                        || new VatRules(order, batch).changesAt(wanted));
     }
 
     private FulfilmentSettings settings() {

@@ -3,6 +3,7 @@ package com.winemall.order.orders.core.fulfilment;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.core.Internal;
 import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.OrderBatch;
 import com.winemall.order.orders.core.OrderRevision;
 import com.winemall.order.orders.core.OrderRevision.Change;
 import com.winemall.order.orders.core.OrderState;
@@ -33,16 +34,22 @@ public final class Handover {
     }
 
     /// An order that was added to a box leaves it.
-    void choose(Fulfilment wanted, long deliveryCost) {
+    void choose(Fulfilment wanted, long deliveryCost, OrderBatch batch) {
+        moveTo(wanted, batch);
         revision.edit().boxId = null;
-        revision.edit().fulfilment = wanted;
         order.setBill(state.bill.withDeliveryCost(deliveryCost));
     }
 
-    void changeAddress(Fulfilment wanted) {
-        revision.edit().fulfilment = wanted;
+    void changeAddress(Fulfilment wanted, OrderBatch batch) {
+        moveTo(wanted, batch);
         revision.edit().addressChangedAt =
                 state.status == OrderStatus.PREPARING ? revision.now() : state.addressChangedAt;
+    }
+
+    /// The VAT changes first, because its rules compare the new place with the present one.
+    private void moveTo(Fulfilment wanted, OrderBatch batch) {
+        new VatRules(order, batch).moveTo(wanted);
+        revision.edit().fulfilment = wanted;
     }
 
     void setPacked(boolean isPacked) {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// the order costs does not change.
 record VatRules(Order order, OrderBatch batch) {
 
-    /// Is called before each change of the order's fulfilment.
+    /// [Handover] calls this before each change of the order's fulfilment.
     void moveTo(Fulfilment wanted) {
         var former = order.conditions().vat();
         var rate = rateAt(wanted);
