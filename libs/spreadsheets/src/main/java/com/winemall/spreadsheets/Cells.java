@@ -53,7 +53,7 @@ final class Cells {
         }
         cells.set(column, shared(text));
         if (heapBytes > HEAP_BYTES_MAX || rows.size() > SpreadsheetReader.ROWS_MAX) {
-            throw FileFault.TOO_LARGE.problem();
+            throw SpreadsheetFault.TOO_LARGE.problem();
         }
     }
 

@@ -99,7 +99,7 @@ public final class MappedFile {
         if (layout.refusesLostLetters()) {
             for (var row : rows()) {
                 if (!row.fieldsWithLostLetters().isEmpty()) {
-                    throw FileFault.DAMAGED_TEXT.problemInRow(row.number());
+                    throw SpreadsheetFault.DAMAGED_TEXT.problemInRow(row.number());
                 }
             }
         }

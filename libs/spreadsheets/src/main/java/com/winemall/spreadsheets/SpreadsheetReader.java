@@ -40,10 +40,10 @@ public final class SpreadsheetReader {
         } catch (ProblemException e) {
             throw e;
         } catch (EncryptedDocumentException _) {
-            throw FileFault.PASSWORD.problem();
+            throw SpreadsheetFault.PASSWORD.problem();
         } catch (IOException | RuntimeException _) {
             // POI reports a damaged file with many kinds of exception.
-            throw FileFault.UNREADABLE.problem();
+            throw SpreadsheetFault.UNREADABLE.problem();
         }
     }
 
@@ -63,11 +63,11 @@ public final class SpreadsheetReader {
         try (var in = new GZIPInputStream(new ByteArrayInputStream(file))) {
             var content = in.readNBytes(BodyLimit.FILE_BYTES_MAX);
             if (in.read() >= 0) {
-                throw FileFault.TOO_LARGE.problem();
+                throw SpreadsheetFault.TOO_LARGE.problem();
             }
             return content;
         } catch (IOException _) {
-            throw FileFault.UNREADABLE.problem();
+            throw SpreadsheetFault.UNREADABLE.problem();
         }
     }
 

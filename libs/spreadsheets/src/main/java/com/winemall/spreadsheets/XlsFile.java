@@ -45,12 +45,12 @@ final class XlsFile implements HSSFListener {
 
     static List<SpreadsheetReader.Row> read(byte[] file) throws IOException {
         if (file.length > BYTES_MAX) {
-            throw FileFault.TOO_LARGE.problem();
+            throw SpreadsheetFault.TOO_LARGE.problem();
         }
         try (var container = new POIFSFileSystem(new ByteArrayInputStream(file))) {
             // An .xlsx file with a password is wrapped in the container of the old format.
             if (container.getRoot().hasEntryCaseInsensitive(Decryptor.DEFAULT_POIFS_ENTRY)) {
-                throw FileFault.PASSWORD.problem();
+                throw SpreadsheetFault.PASSWORD.problem();
             }
             var workbook = new XlsFile();
             var request = new HSSFRequest();

@@ -100,7 +100,7 @@ final class XlsxFile {
         @Override
         public InputStream getInputStream(ZipArchiveEntry entry) throws IOException {
             if (entry.getSize() > bytesMax) {
-                throw FileFault.TOO_LARGE.problem();
+                throw SpreadsheetFault.TOO_LARGE.problem();
             }
             return BoundedInputStream.builder()
                     .setInputStream(super.getInputStream(entry))
@@ -122,7 +122,7 @@ final class XlsxFile {
         public void characters(char[] text, int start, int length) throws SAXException {
             characters += length;
             if (characters > TEXT_BYTES_MAX) {
-                throw FileFault.TOO_LARGE.problem();
+                throw SpreadsheetFault.TOO_LARGE.problem();
             }
             super.characters(text, start, length);
         }

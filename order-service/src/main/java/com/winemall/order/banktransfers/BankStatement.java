@@ -1,7 +1,6 @@
 package com.winemall.order.banktransfers;
 
 import com.winemall.order.orders.core.offlinepayments.MoneyEntry;
-import com.winemall.spreadsheets.FileFault;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Currency;
@@ -22,7 +21,7 @@ final class BankStatement {
 
     void add(Item item) {
         if (items.size() == ITEMS_MAX) {
-            throw FileFault.TOO_MANY_TRANSFERS.problem();
+            throw StatementFault.TOO_MANY_TRANSFERS.problem();
         }
         items.add(item);
     }

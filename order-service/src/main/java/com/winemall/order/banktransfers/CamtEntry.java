@@ -2,7 +2,6 @@ package com.winemall.order.banktransfers;
 
 import com.winemall.order.banktransfers.BankStatement.Item;
 import com.winemall.order.banktransfers.BankStatement.Kind;
-import com.winemall.spreadsheets.FileFault;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
@@ -31,7 +30,7 @@ record CamtEntry(XmlElement entry, String account) {
     void addTo(BankStatement statement) {
         var status = entry.first("Sts/Cd", "Sts/Prtry", "Sts");
         if (account.isEmpty() || status.isEmpty()) {
-            throw FileFault.DAMAGED_STATEMENT.problem();
+            throw StatementFault.DAMAGED_STATEMENT.problem();
         }
         var details = entry.all("NtryDtls/TxDtls").toList();
         if (!isCredit(entry)
@@ -78,7 +77,7 @@ record CamtEntry(XmlElement entry, String account) {
         return entry.all("Amt")
                 .findFirst()
                 .map(it -> Amount.of(it, isCredit(entry)))
-                .orElseThrow(FileFault.DAMAGED_STATEMENT::problem);
+                .orElseThrow(StatementFault.DAMAGED_STATEMENT::problem);
     }
 
     /// Returns empty if the transfer has no amount in the currency of its batch.
@@ -94,7 +93,7 @@ record CamtEntry(XmlElement entry, String account) {
     private static boolean isCredit(XmlElement booking) {
         var direction = booking.first("CdtDbtInd");
         if (!direction.equals("CRDT") && !direction.equals("DBIT")) {
-            throw FileFault.DAMAGED_STATEMENT.problem();
+            throw StatementFault.DAMAGED_STATEMENT.problem();
         }
         return direction.equals("CRDT");
     }
@@ -151,7 +150,7 @@ record CamtEntry(XmlElement entry, String account) {
         try {
             return LocalDate.parse(date.substring(0, Math.min(date.length(), 10)));
         } catch (DateTimeParseException _) {
-            throw FileFault.DAMAGED_STATEMENT.problem();
+            throw StatementFault.DAMAGED_STATEMENT.problem();
         }
     }
 
@@ -162,10 +161,10 @@ record CamtEntry(XmlElement entry, String account) {
             var currency =
                     BankStatement.currency(amount.currency())
                             .filter(_ -> DECIMAL.matcher(amount.text()).matches())
-                            .orElseThrow(FileFault.UNREADABLE_AMOUNT::problem);
+                            .orElseThrow(StatementFault.UNREADABLE_AMOUNT::problem);
             long units =
                     BankStatement.minorUnits(new BigDecimal(amount.text()), currency)
-                            .orElseThrow(FileFault.UNREADABLE_AMOUNT::problem);
+                            .orElseThrow(StatementFault.UNREADABLE_AMOUNT::problem);
             return new Amount(isCredit ? units : -units, currency);
         }
     }

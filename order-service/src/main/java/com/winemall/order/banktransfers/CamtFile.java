@@ -2,7 +2,6 @@ package com.winemall.order.banktransfers;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import com.winemall.spreadsheets.FileFault;
 import com.winemall.starter.web.BodyLimit;
 import com.winemall.starter.web.ProblemException;
 import java.io.ByteArrayInputStream;
@@ -44,7 +43,7 @@ final class CamtFile {
 
     /// Returns empty if the file is not XML, and so may be a spreadsheet.
     ///
-    /// @throws ProblemException `INVALID_REQUEST` with a [FileFault] if it cannot be read
+    /// @throws ProblemException `INVALID_REQUEST` with a [StatementFault] if it cannot be read
     static Optional<BankStatement> read(byte[] file) {
         var documents = startOf(file).startsWith(ZIP) ? archived(file) : List.of(file);
         var reader = new CamtFile();
@@ -70,15 +69,15 @@ final class CamtFile {
                 bytesLeft -= file.length;
                 files.add(file);
                 if (zip.read() >= 0 || files.size() > ARCHIVED_FILES_MAX) {
-                    throw FileFault.TOO_MANY_TRANSFERS.problem();
+                    throw StatementFault.TOO_MANY_TRANSFERS.problem();
                 }
             }
         } catch (IOException | IllegalArgumentException _) {
-            throw FileFault.DAMAGED_STATEMENT.problem();
+            throw StatementFault.DAMAGED_STATEMENT.problem();
         }
         // An archive that was cut between two files would otherwise lose days in silence.
         if (!new String(archive, ISO_8859_1).contains("PK\5\6")) {
-            throw FileFault.DAMAGED_STATEMENT.problem();
+            throw StatementFault.DAMAGED_STATEMENT.problem();
         }
         return files;
     }
@@ -94,7 +93,7 @@ final class CamtFile {
             var xml = parser().createXMLStreamReader(new ByteArrayInputStream(document));
             while (xml.hasNext()) {
                 if (xml.next() == XMLStreamConstants.DTD) {
-                    throw FileFault.NOT_A_STATEMENT.problem();
+                    throw StatementFault.NOT_A_STATEMENT.problem();
                 }
                 if (xml.isStartElement() && isStatement(xml)) {
                     readStatement(xml);
@@ -102,10 +101,10 @@ final class CamtFile {
                 }
             }
         } catch (XMLStreamException _) {
-            throw FileFault.DAMAGED_STATEMENT.problem();
+            throw StatementFault.DAMAGED_STATEMENT.problem();
         }
         if (!hasStatement) {
-            throw FileFault.NOT_A_STATEMENT.problem();
+            throw StatementFault.NOT_A_STATEMENT.problem();
         }
     }
 

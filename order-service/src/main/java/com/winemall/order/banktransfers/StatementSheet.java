@@ -3,7 +3,6 @@ package com.winemall.order.banktransfers;
 import com.winemall.contracts.Alphanumerics;
 import com.winemall.order.banktransfers.BankStatement.Item;
 import com.winemall.order.banktransfers.BankStatement.Kind;
-import com.winemall.spreadsheets.FileFault;
 import com.winemall.spreadsheets.ImportField;
 import com.winemall.spreadsheets.ImportLayout;
 import com.winemall.spreadsheets.MappedFile;
@@ -161,12 +160,12 @@ final class StatementSheet {
         return Stream.concat(ibans, korean).findFirst().orElse("");
     }
 
-    /// @throws ProblemException `INVALID_REQUEST` with a [FileFault] if a row cannot be read
+    /// @throws ProblemException `INVALID_REQUEST` with a [StatementFault] if a row cannot be read
     BankStatement read() {
         var statement = new BankStatement();
         var rows = file.rows();
         if (!rows.isEmpty() && rows.stream().noneMatch(it -> hasDate(it) || isPending(it))) {
-            throw FileFault.UNREADABLE_DATE.problemInRow(rows.getFirst().number());
+            throw StatementFault.UNREADABLE_DATE.problemInRow(rows.getFirst().number());
         }
         // The other rows are totals and balances.
         rows.stream().filter(it -> hasDate(it) || isPending(it)).forEach(it -> add(it, statement));
@@ -224,12 +223,12 @@ final class StatementSheet {
 
     private long amountIn(MappedFile.Row row, String column) {
         return values.amount(row.get(column), currencyOf(row, column))
-                .orElseThrow(() -> FileFault.UNREADABLE_AMOUNT.problemInRow(row.number()));
+                .orElseThrow(() -> StatementFault.UNREADABLE_AMOUNT.problemInRow(row.number()));
     }
 
     private LocalDate dateOf(MappedFile.Row row) {
         return values.date(row.get(DATE))
-                .orElseThrow(() -> FileFault.UNREADABLE_DATE.problemInRow(row.number()));
+                .orElseThrow(() -> StatementFault.UNREADABLE_DATE.problemInRow(row.number()));
     }
 
     private Currency currencyOf(MappedFile.Row row, String column) {
@@ -240,6 +239,6 @@ final class StatementSheet {
         return name.isEmpty()
                 ? usualCurrency
                 : values.currency(name)
-                        .orElseThrow(() -> FileFault.UNREADABLE_AMOUNT.problemInRow(row.number()));
+                        .orElseThrow(() -> StatementFault.UNREADABLE_AMOUNT.problemInRow(row.number()));
     }
 }

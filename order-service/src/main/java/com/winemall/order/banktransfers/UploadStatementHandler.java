@@ -12,7 +12,6 @@ import com.winemall.order.banktransfers.OrderMatcher.Named;
 import com.winemall.order.orders.core.Order;
 import com.winemall.settings.BankAccount;
 import com.winemall.settings.CurrentSettings;
-import com.winemall.spreadsheets.FileFault;
 import com.winemall.starter.IdGenerator;
 import com.winemall.starter.web.Caller;
 import com.winemall.tokens.Role;
@@ -68,7 +67,7 @@ class UploadStatementHandler {
         var all = statement.items().stream().filter(it -> it.line().amount() != 0).toList();
         if (all.stream()
                 .anyMatch(it -> it.line().bookedOn().isAfter(today.plusDays(DAYS_AHEAD_MAX)))) {
-            throw FileFault.UNREADABLE_DATE.problem();
+            throw StatementFault.UNREADABLE_DATE.problem();
         }
         var oldest = today.minusDays(BankTransfers.KNOWN_FOR_DAYS);
         var recent = all.stream().filter(it -> !it.line().bookedOn().isBefore(oldest)).toList();

@@ -1,6 +1,5 @@
 package com.winemall.order.banktransfers;
 
-import com.winemall.spreadsheets.FileFault;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -56,7 +55,7 @@ record XmlElement(String name, String currency, String text, List<XmlElement> ch
         /// The parser limits the depth of this recursion.
         XmlElement element() throws XMLStreamException {
             if (++elements > ELEMENTS_MAX) {
-                throw FileFault.TOO_MANY_TRANSFERS.problem();
+                throw StatementFault.TOO_MANY_TRANSFERS.problem();
             }
             var name = xml.getLocalName();
             var currency = Objects.requireNonNullElse(xml.getAttributeValue(null, "Ccy"), "");
