@@ -98,11 +98,11 @@ class InvoiceIssuer {
             tasks.finish(task);
             return true;
         }
-        var order = orders.find(id).orElseThrow();
-        // Later documents take the name and the language from the first one.
+        // This calls user-service, so it comes before the transaction. Later documents take the
+        // name and the language from the first one.
         var addressee =
                 state.issued().isEmpty()
-                        ? members.addressee(order.customerId()).orElse(null)
+                        ? members.addressee(orders.find(id).orElseThrow().customerId()).orElse(null)
                         : null;
         return transaction.execute(_ -> {
             if (tasks.lockCursor().isEmpty() || stop.isInForce()) {
