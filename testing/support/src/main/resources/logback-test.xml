@@ -9,6 +9,10 @@
     <appender-ref ref="UNDECLARED" />
   </logger>
   <logger name="com.winemall" level="INFO" />
+  <!-- It warns for each invoice of a table in the font that is not needed. -->
+  <logger name="org.apache.fontbox.ttf.CmapSubtable" level="ERROR" />
+  <!-- FacturXValidator returns the warnings that apply to a document. -->
+  <logger name="org.mustangproject.validator.ZUGFeRDValidator" level="ERROR" />
   <root level="WARN">
     <appender-ref ref="CONSOLE" />
   </root>

@@ -1,9 +1,13 @@
 package com.winemall.simulation;
 
 import static com.winemall.simulation.FacturXValidator.complaintsAbout;
+import static com.winemall.simulation.FacturXValidator.complaintsAboutXmlOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.winemall.order.invoices.document.FacturXData;
 import com.winemall.order.invoices.document.Invoice;
+import com.winemall.order.invoices.document.InvoiceRenderer;
+import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -50,6 +54,15 @@ class FacturXTest {
                         """);
 
         assertThat(complaintsAbout(anonymous)).anyMatch(it -> it.contains("BR-CO-26"));
+        assertThat(complaintsAboutXmlOf(anonymous)).anyMatch(it -> it.contains("BR-CO-26"));
+    }
+
+    @Test
+    void the_xml_that_is_validated_alone_is_that_of_the_pdf() throws IOException {
+        var invoice = read("french-business", "{}");
+
+        assertThat(FacturXData.of(invoice))
+                .isEqualTo(FacturXData.in(new InvoiceRenderer().render(invoice).pdf()));
     }
 
     /// @param change is merged into the sample, but replaces its lines

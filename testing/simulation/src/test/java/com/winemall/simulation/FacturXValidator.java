@@ -1,6 +1,7 @@
 package com.winemall.simulation;
 
 import com.winemall.order.OrderApplication;
+import com.winemall.order.invoices.document.FacturXData;
 import com.winemall.order.invoices.document.Invoice;
 import com.winemall.order.invoices.document.InvoiceRenderer;
 import java.util.ArrayList;
@@ -21,10 +22,19 @@ final class FacturXValidator {
 
     /// Returns all errors and warnings.
     static List<String> complaintsAbout(Invoice invoice) {
+        return validate(invoice, new InvoiceRenderer().render(invoice).pdf(), "invoice.pdf");
+    }
+
+    /// Makes the same checks of the XML, but neither prints the pages nor checks PDF/A.
+    static List<String> complaintsAboutXmlOf(Invoice invoice) {
+        return validate(invoice, FacturXData.of(invoice), "factur-x.xml");
+    }
+
+    private static List<String> validate(Invoice invoice, byte[] file, String name) {
         var validator = new ZUGFeRDValidator();
         // The notices are about Germany's XRechnung.
         validator.disableNotices();
-        var report = validator.validate(new InvoiceRenderer().render(invoice).pdf(), "invoice.pdf");
+        var report = validator.validate(file, name);
 
         List<String> complaints = new ArrayList<>();
         // wasCompletelyValid() ignores the PDF, so only the report has the whole verdict.

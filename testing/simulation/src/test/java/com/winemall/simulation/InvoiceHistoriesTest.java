@@ -1,6 +1,7 @@
 package com.winemall.simulation;
 
 import static com.winemall.simulation.FacturXValidator.complaintsAbout;
+import static com.winemall.simulation.FacturXValidator.complaintsAboutXmlOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.Language;
@@ -14,6 +15,8 @@ import com.winemall.settings.SectionBuilder;
 import com.winemall.settings.ShopSettings;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Currency;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -27,8 +30,11 @@ import org.junit.jupiter.api.Test;
 
 /// Issues the documents of random histories with the real rules, and validates each of them. A shop
 /// in Korea invoices the odd seeds in won, and one in France the even seeds, with the same amounts
-/// in cents. `winemall.invoices.histories` is the number of histories, each of which takes about
-/// nine seconds of a processor. `.ci/full invoices` runs 500.
+/// in cents. `winemall.invoices.histories` is their number; `.ci/full invoices` runs 500.
+///
+/// The XML of every document is validated. Printing the pages and checking PDF/A cost more than
+/// that, so they are done only for the first document of each [Variant], unless
+/// `winemall.invoices.all-pdfs` is true.
 @Tag("nightly")
 class InvoiceHistoriesTest {
 
@@ -36,6 +42,7 @@ class InvoiceHistoriesTest {
     private static final long HISTORIES =
             Long.getLong("winemall.invoices.histories", HISTORIES_DEFAULT);
     private static final long FIRST = Long.getLong("winemall.simulation.first", 1);
+    private static final boolean ALL_PDFS = Boolean.getBoolean("winemall.invoices.all-pdfs");
 
     private static final List<ShopSettings> SHOPS =
             List.of(shop("FR", "EUR", "123456782"), shop("KR", "KRW", "123-45-67890"));
@@ -48,16 +55,20 @@ class InvoiceHistoriesTest {
                     "987654324",
                     "FR14987654324");
 
-    private final AtomicInteger documents = new AtomicInteger();
+    private final List<Check> checks = new ArrayList<>();
+    private final Set<Variant> variants = new HashSet<>();
+    private final AtomicInteger validated = new AtomicInteger();
     private final Map<String, String> complaints = new ConcurrentHashMap<>();
-    private final Set<String> happened = ConcurrentHashMap.newKeySet();
+    private final Set<String> happened = new HashSet<>();
 
     @Test
     void the_documents_of_each_order_are_valid_and_add_up_to_its_bookings() {
-        LongStream.range(FIRST, FIRST + HISTORIES).parallel().forEach(this::check);
-
+        LongStream.range(FIRST, FIRST + HISTORIES).forEach(this::issueAndAddUp);
         System.out.printf(
-                "%d documents of %d histories were validated%n", documents.get(), HISTORIES);
+                "validating %d documents of %d histories, %d of them with their PDF%n",
+                checks.size(), HISTORIES, checks.stream().filter(Check::withPdf).count());
+        checks.parallelStream().forEach(this::validate);
+
         assertThat(complaints).as("each complaint, with one of its documents").isEmpty();
         // What never happens is not tested.
         if (HISTORIES >= HISTORIES_DEFAULT) {
@@ -76,7 +87,7 @@ class InvoiceHistoriesTest {
         }
     }
 
-    private void check(long seed) {
+    private void issueAndAddUp(long seed) {
         var shop = SHOPS.get(Math.floorMod(seed, SHOPS.size()));
         var random = new Random(seed);
         for (var bookings : History.draw(seed).bookingsOfEachOrder()) {
@@ -89,13 +100,20 @@ class InvoiceHistoriesTest {
                     .as("seed %d: the VAT of %s", seed, bookings)
                     .isEqualTo(bookings.stream().mapToLong(Booking::vat).sum());
             for (var document : issued) {
-                complaintsAbout(document)
-                        .forEach(
-                                it -> complaints.putIfAbsent(it, "seed " + seed + ": " + document));
-                documents.incrementAndGet();
+                checks.add(new Check(seed, document, ALL_PDFS || variants.add(Variant.of(document))));
                 happened.add(document.kind() + " " + document.reason());
                 happened.add(document.currency() + " " + document.tax().category());
             }
+        }
+    }
+
+    private void validate(Check check) {
+        var document = check.document();
+        var found = check.withPdf() ? complaintsAbout(document) : complaintsAboutXmlOf(document);
+        found.forEach(it -> complaints.putIfAbsent(it, "seed " + check.seed() + ": " + document));
+        int count = validated.incrementAndGet();
+        if (count % 100 == 0 || count == checks.size()) {
+            System.out.printf("%d documents validated, %d complaints%n", count, complaints.size());
         }
     }
 
@@ -150,5 +168,27 @@ class InvoiceHistoriesTest {
         var vatNumber = country.equals("FR") ? "FR11" + businessNumber : businessNumber;
         return shop.with(SectionBuilder.from(shop.invoices()).set("vatNumber", vatNumber).build())
                 .with(SectionBuilder.from(shop.delivery()).set("zones", Place.ZONES).build());
+    }
+
+    private record Check(long seed, Invoice document, boolean withPdf) {}
+
+    /// What decides the wording and the columns of the pages.
+    private record Variant(
+            Currency currency,
+            Language language,
+            Invoice.Kind kind,
+            Invoice.Reason reason,
+            Invoice.Tax.Category category,
+            boolean isForBusiness) {
+
+        static Variant of(Invoice document) {
+            return new Variant(
+                    document.currency(),
+                    document.language(),
+                    document.kind(),
+                    document.reason(),
+                    document.tax().category(),
+                    document.buyer().company() != null);
+        }
     }
 }
