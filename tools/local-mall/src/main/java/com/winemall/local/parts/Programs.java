@@ -128,7 +128,7 @@ final class Programs {
     }
 
     private List<String> allInOneOptions() {
-        return options("all-in-one", heap(192, 448, 1280), app(ALL_IN_ONE).classPath());
+        return options("all-in-one", heap(192, 448, 768), app(ALL_IN_ONE).classPath());
     }
 
     private List<String> kafkaOptions() {
