@@ -429,7 +429,8 @@ class EntriesIT {
                                                         : Mono.empty())));
     }
 
-    private Mono<Map<String, List<?>>> replies(JsonNode batch, Function<JsonNode, Mono<?>> toEntry) {
+    private Mono<Map<String, List<?>>> replies(
+            JsonNode batch, Function<JsonNode, Mono<?>> toEntry) {
         if (batch.get("entries").isEmpty()) {
             reports.add(Instant.parse(batch.at("/watermark/at").asString()));
         } else {

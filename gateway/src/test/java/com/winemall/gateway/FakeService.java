@@ -1,7 +1,5 @@
 package com.winemall.gateway;
 
-import reactor.core.publisher.Flux;
-import reactor.netty.NettyOutbound;
 import com.winemall.embedded.FreePorts;
 import com.winemall.settings.ServiceKeys;
 import com.winemall.test.TestTokens;
@@ -22,9 +20,11 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.netty.DisposableChannel;
 import reactor.netty.DisposableServer;
+import reactor.netty.NettyOutbound;
 import reactor.netty.http.server.HttpServer;
 import reactor.netty.http.server.HttpServerRequest;
 import reactor.netty.http.server.HttpServerResponse;
@@ -62,7 +62,8 @@ final class FakeService {
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
     private final FakeFeed feed = new FakeFeed();
     private final List<Revocation> revocations = new CopyOnWriteArrayList<>();
-    private final Map<String, Function<JsonNode, Publisher<?>>> scripted = new ConcurrentHashMap<>();
+    private final Map<String, Function<JsonNode, Publisher<?>>> scripted =
+            new ConcurrentHashMap<>();
     private volatile @Nullable JsonNode settings;
 
     private @Nullable DisposableServer server;
@@ -175,12 +176,12 @@ final class FakeService {
         var script = scripted.get(request.uri());
         if (script != null) {
             return request.receive()
-                            .aggregate()
-                            .asString()
-                            .defaultIfEmpty("")
-                            .map(JSON::readTree)
-                            .map(script)
-                            .flatMap(body -> send(body, response).then());
+                    .aggregate()
+                    .asString()
+                    .defaultIfEmpty("")
+                    .map(JSON::readTree)
+                    .map(script)
+                    .flatMap(body -> send(body, response).then());
         }
         var drop = request.requestHeaders().get(DROP);
         if (drop != null) {

@@ -1,8 +1,5 @@
 package com.winemall.order;
 
-import java.nio.charset.StandardCharsets;
-import java.net.http.HttpResponse;
-import java.util.Iterator;
 import static com.winemall.order.Shop.linesOf;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -20,9 +17,12 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
@@ -143,7 +143,10 @@ public record Client(int port, CustomerId id, @Nullable String token, Map<String
     }
 
     private <T> HttpResponse<T> send(
-            String method, String path, byte @Nullable [] body, HttpResponse.BodyHandler<T> reader) {
+            String method,
+            String path,
+            byte @Nullable [] body,
+            HttpResponse.BodyHandler<T> reader) {
         var request =
                 HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
                         .timeout(TIMEOUT);

@@ -1,6 +1,5 @@
 package com.winemall.coupon.claim;
 
-import java.util.concurrent.CompletableFuture;
 import com.winemall.contracts.CampaignId;
 import com.winemall.coupon.CouponApiProblem;
 import com.winemall.coupon.campaign.Campaigns;
@@ -23,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;

@@ -1,11 +1,11 @@
 package com.winemall.coupon.claim;
 
-import jakarta.servlet.http.HttpServletResponse;
-import jakarta.servlet.http.HttpServletRequest;
-import java.io.IOException;
 import com.winemall.firstcome.batches.EntryBatches;
 import com.winemall.starter.security.AccessRules;
 import jakarta.annotation.security.RolesAllowed;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
@@ -24,7 +24,11 @@ class ClaimBatchController {
 
     @RolesAllowed(AccessRules.SERVICE)
     @PostMapping("/batches/claims")
-    void claim(@RequestBody EntryBatches.Batch batch, HttpServletRequest request, HttpServletResponse response) throws IOException {
+    void claim(
+            @RequestBody EntryBatches.Batch batch,
+            HttpServletRequest request,
+            HttpServletResponse response)
+            throws IOException {
         batches.answer(batch, claims, request, response);
     }
 }

@@ -178,7 +178,8 @@ class Entries {
                             retryAfter(ProblemWriter.RETRY_AFTER),
                             response.body());
             case EntryOutcome.Answered(var response) -> response;
-            case EntryOutcome.Again _, EntryOutcome.Pending _ -> response(source, EntryOutcome.unavailable(), path);
+            case EntryOutcome.Again _, EntryOutcome.Pending _ ->
+                    response(source, EntryOutcome.unavailable(), path);
             case EntryOutcome.Refused(var problem, var detail, var retryAfter) ->
                     new EntryResponse(
                             problem.status(),

@@ -94,8 +94,7 @@ class EntryBatches {
             return againAfter == null
                     ? new EntryOutcome.Pending()
                     : new EntryOutcome.Again(
-                            Duration.ofMillis(againAfter),
-                            Objects.requireNonNull(waitsFor));
+                            Duration.ofMillis(againAfter), Objects.requireNonNull(waitsFor));
         }
     }
 }

@@ -1,8 +1,5 @@
 package com.winemall.gateway.crowd;
 
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.ConcurrentSkipListSet;
-import java.util.NavigableSet;
 import io.github.resilience4j.circuitbreaker.CallNotPermittedException;
 import java.time.Clock;
 import java.time.Duration;
@@ -11,14 +8,16 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
+import java.util.NavigableSet;
 import java.util.SequencedSet;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.PriorityBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
@@ -31,8 +30,8 @@ import reactor.core.Disposables;
 import reactor.core.publisher.Mono;
 
 /// Queues entries in the order of their arrival. One thread sends them, one batch at a time. The
-/// entries that arrive while a batch is being decided form the next batch, which does not wait
-/// for the commit of the winners (ADR 51).
+/// entries that arrive while a batch is being decided form the next batch, which does not wait for
+/// the commit of the winners (ADR 51).
 ///
 /// The queue's *watermark* is the time of its oldest entry that is not decided yet. The service
 /// draws a lottery only when the watermarks of all gateways have passed its opening (ADR 53).
@@ -47,8 +46,8 @@ final class EntryQueue {
     /// request bodies.
     private static final int BATCH_BYTES_MAX = 230 * 1024;
 
-    /// No further batch is sent while more than these wait for their commits, so that a slow database
-    /// makes entries wait here, in their order.
+    /// No further batch is sent while more than these wait for their commits, so that a slow
+    /// database makes entries wait here, in their order.
     private static final int UNCOMMITTED_BATCHES_MAX = 8;
 
     /// Openings are nearly always at a full second, so the watermark is reported just after each.
@@ -183,7 +182,8 @@ final class EntryQueue {
             // The oldest entry still waits for a draw, so another gateway or instance has to go on
             // first.
             if (!batch.isEmpty()
-                    && outcomes.atOnce().getFirst() instanceof EntryOutcome.Again(var after, var waitsFor)
+                    && outcomes.atOnce().getFirst()
+                            instanceof EntryOutcome.Again(var after, var waitsFor)
                     && waitsFor == EntryOutcome.Wait.DRAW) {
                 LockSupport.parkNanos(after.toNanos());
             }
@@ -222,10 +222,11 @@ final class EntryQueue {
     private void applyAfterCommit(List<Waiting> pending, Mono<List<EntryOutcome>> outcomes) {
         long place = pending.getFirst().place;
         uncommitted.add(place);
-        outcomes.doOnTerminate(() -> {
-                    uncommitted.remove(place);
-                    commits.release();
-                })
+        outcomes.doOnTerminate(
+                        () -> {
+                            uncommitted.remove(place);
+                            commits.release();
+                        })
                 .doOnNext(it -> apply(pending, it))
                 .subscribe(null, e -> fail(pending, e));
         commits.acquireUninterruptibly();

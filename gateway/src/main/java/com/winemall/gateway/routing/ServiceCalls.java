@@ -1,15 +1,5 @@
 package com.winemall.gateway.routing;
 
-import reactor.netty.resources.LoopResources;
-import jakarta.annotation.PreDestroy;
-import reactor.netty.http.client.HttpClientResponse;
-import reactor.netty.ByteBufFlux;
-import reactor.core.publisher.Flux;
-import org.springframework.http.HttpHeaders;
-import org.springframework.core.io.buffer.DefaultDataBufferFactory;
-import org.springframework.core.codec.StringDecoder;
-import org.springframework.core.ResolvableType;
-import java.util.List;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.winemall.settings.ServiceKeys;
@@ -18,12 +8,22 @@ import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpMethod;
+import jakarta.annotation.PreDestroy;
 import java.net.URI;
+import java.util.List;
 import java.util.Map;
+import org.springframework.core.ResolvableType;
+import org.springframework.core.codec.StringDecoder;
+import org.springframework.core.io.buffer.DefaultDataBufferFactory;
+import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.netty.ByteBufFlux;
 import reactor.netty.http.client.HttpClient;
+import reactor.netty.http.client.HttpClientResponse;
+import reactor.netty.resources.LoopResources;
 
 /// Makes the gateway's own calls to services, which belong to no single request of a client.
 @Component

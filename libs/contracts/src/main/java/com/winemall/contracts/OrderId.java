@@ -14,7 +14,8 @@ public record OrderId(@JsonValue UUID value) implements Id<OrderId> {
 
     /// What customers and staff call the order: its last eight characters, as in `7F50 D1A6`.
     public String number() {
-        var digits = HexFormat.of().withUpperCase().toHexDigits((int) value.getLeastSignificantBits());
+        var digits =
+                HexFormat.of().withUpperCase().toHexDigits((int) value.getLeastSignificantBits());
         return digits.substring(0, 4) + " " + digits.substring(4);
     }
 

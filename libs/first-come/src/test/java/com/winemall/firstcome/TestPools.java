@@ -82,7 +82,8 @@ final class TestPools {
             patienceMillis -= waitsFor == AdmissionAttempt.Wait.TURN ? after.toMillis() : 0;
             attempt =
                     service.attemptAsync(pool, List.of(arrival.withReference(UUID.randomUUID())))
-.getFirst().join();
+                            .getFirst()
+                            .join();
         }
         return attempt instanceof AdmissionAttempt.Decided(var result)
                 ? result

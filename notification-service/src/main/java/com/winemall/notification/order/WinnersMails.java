@@ -63,9 +63,9 @@ class WinnersMails implements PollingJob {
     @Override
     public String dueCondition() {
         return """
-                exists (select from mail
-                        where awaited and status not in ('WAITING_FOR_ADDRESS', 'PENDING', 'SENDING'))
-                """;
+        exists (select from mail
+                where awaited and status not in ('WAITING_FOR_ADDRESS', 'PENDING', 'SENDING'))
+        """;
     }
 
     @Override

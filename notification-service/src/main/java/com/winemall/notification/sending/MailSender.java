@@ -87,11 +87,11 @@ class MailSender extends LeasedJob<ClaimedMail> {
     @Override
     public String dueCondition() {
         return """
-                exists (select from unnest(array[%s]) as known (priority)
-                        where (select min(due_at) from mail
-                               where status in ('PENDING', 'SENDING') and priority = known.priority)
-                              <= greatest(:now, now()))
-                """
+        exists (select from unnest(array[%s]) as known (priority)
+                where (select min(due_at) from mail
+                       where status in ('PENDING', 'SENDING') and priority = known.priority)
+                      <= greatest(:now, now()))
+        """
                 .formatted(MailPriority.RANKS);
     }
 

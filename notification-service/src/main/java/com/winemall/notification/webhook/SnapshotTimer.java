@@ -66,11 +66,11 @@ class SnapshotTimer extends LeasedJob<SnapshotTimer.Snapshot> {
     @Override
     public String dueCondition() {
         return """
-                exists (select from webhook_snapshot
-                        where due_at <= :now
-                          and (states is not null
-                               or exists (select from webhook_endpoint where active and topic = any(topics))))
-                """;
+        exists (select from webhook_snapshot
+                where due_at <= :now
+                  and (states is not null
+                       or exists (select from webhook_endpoint where active and topic = any(topics))))
+        """;
     }
 
     /// The snapshot of a topic that no endpoint wants is dropped, so that a later endpoint is not

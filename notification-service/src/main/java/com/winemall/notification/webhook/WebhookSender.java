@@ -69,14 +69,14 @@ class WebhookSender extends LeasedJob<Endpoints.Leased> {
     @Override
     public String dueCondition() {
         return """
-                exists (select from webhook_endpoint e
-                        cross join lateral (
-                            select from webhook_delivery d
-                            where d.endpoint_id = e.id and d.status = 'PENDING'
-                            order by d.attempts, d.due_at
-                            limit 1) pending
-                        where e.active and e.paused_until <= :now)
-                """;
+        exists (select from webhook_endpoint e
+                cross join lateral (
+                    select from webhook_delivery d
+                    where d.endpoint_id = e.id and d.status = 'PENDING'
+                    order by d.attempts, d.due_at
+                    limit 1) pending
+                where e.active and e.paused_until <= :now)
+        """;
     }
 
     @Override

@@ -239,6 +239,7 @@ final class StatementSheet {
         return name.isEmpty()
                 ? usualCurrency
                 : values.currency(name)
-                        .orElseThrow(() -> StatementFault.UNREADABLE_AMOUNT.problemInRow(row.number()));
+                        .orElseThrow(
+                                () -> StatementFault.UNREADABLE_AMOUNT.problemInRow(row.number()));
     }
 }

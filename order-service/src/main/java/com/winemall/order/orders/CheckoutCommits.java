@@ -69,7 +69,8 @@ public class CheckoutCommits implements CommitOwner {
         return batches.changeAndGet(
                 ids,
                 batch -> {
-                    if (batch.all().stream().filter(it -> it.order().saleId() != null).count() > 1) {
+                    if (batch.all().stream().filter(it -> it.order().saleId() != null).count()
+                            > 1) {
                         commits.delayNextCommit(PAUSE_IN_A_SALE);
                     }
                     return takeInOrder(steps, batch);

@@ -70,13 +70,13 @@ class BallotTimer implements PollingJob {
     @Override
     public String dueCondition() {
         return """
-                exists (select from ballot join sale on sale.id = ballot.offer_id
-                        where deleted_at is null
-                          and (step <> 'DONE'
-                               and coalesce(ballot.due_at, (ballot_terms ->> 'listClosesAt')::timestamptz) <= :now
-                               or step = 'DONE' and outcomes @> '{"wines": [{"closed": false}]}'
-                               or exists (select from won_order_change where offer_id = ballot.offer_id)))
-                """;
+        exists (select from ballot join sale on sale.id = ballot.offer_id
+                where deleted_at is null
+                  and (step <> 'DONE'
+                       and coalesce(ballot.due_at, (ballot_terms ->> 'listClosesAt')::timestamptz) <= :now
+                       or step = 'DONE' and outcomes @> '{"wines": [{"closed": false}]}'
+                       or exists (select from won_order_change where offer_id = ballot.offer_id)))
+        """;
     }
 
     /// After a data loss, entries or orders may be missing, so ballots wait for staff (ADR 68).

@@ -21,7 +21,8 @@ class CheckoutCommitsTest {
         var declined = new Declined("no funds");
         var steps =
                 List.of(
-                        new Step(ID, null, it -> it.payment().applyAnswer(stored.payment, declined)),
+                        new Step(
+                                ID, null, it -> it.payment().applyAnswer(stored.payment, declined)),
                         new Step(ID, CUSTOMER, it -> it.payment().start(CARD).isPresent()));
 
         var results = stored.change(it -> CheckoutCommits.takeInOrder(steps, it.batch()));

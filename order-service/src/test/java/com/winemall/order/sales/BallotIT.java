@@ -250,7 +250,9 @@ class BallotIT {
                 .update();
         var records = ballots.recordsOf(ballot);
         records.scoreLots(ballot, 0, "seed", 2, 2);
-        jdbc.sql("update ballot_lot set place = 0 where sale_id = ?").param(ballot.value()).update();
+        jdbc.sql("update ballot_lot set place = 0 where sale_id = ?")
+                .param(ballot.value())
+                .update();
         assertThat(records.hasLotsWithoutPlace(ballot)).isTrue();
 
         assertThat(records.scoreLots(ballot, 0, "seed", 0, 3)).isEqualTo(3);

@@ -30,8 +30,8 @@ class PackSizeAnnouncer implements PollingJob {
     @Override
     public String dueCondition() {
         return """
-                (select true from product where pack_size <> announced_pack_size order by id limit 1)
-                """;
+        (select true from product where pack_size <> announced_pack_size order by id limit 1)
+        """;
     }
 
     @Override

@@ -74,8 +74,8 @@ class SearchTexts implements PollingJob {
     @Override
     public String dueCondition() {
         return """
-                (select true from product where searchable_at is distinct from updated_at order by id limit 1)
-                """;
+        (select true from product where searchable_at is distinct from updated_at order by id limit 1)
+        """;
     }
 
     /// The timer pauses while a list of wines is imported, because it would take most of the

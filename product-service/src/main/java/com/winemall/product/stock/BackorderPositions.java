@@ -30,8 +30,8 @@ class BackorderPositions implements PollingJob {
     @Override
     public String dueCondition() {
         return """
-                (select true from stock_hold where state = 'WAITING' order by product_id, queue_seq limit 1)
-                """;
+        (select true from stock_hold where state = 'WAITING' order by product_id, queue_seq limit 1)
+        """;
     }
 
     @Override

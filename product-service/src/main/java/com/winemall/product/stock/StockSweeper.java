@@ -39,13 +39,13 @@ class StockSweeper implements PollingJob {
     @Override
     public String dueCondition() {
         return """
-                exists (select from stock s
-                        where s.missing > 0
-                           or s.waiting > 0
-                           or s.held > 0
-                              and (select min(expires_at) from stock_hold
-                                   where product_id = s.product_id and state = 'HELD') <= :now)
-                """;
+        exists (select from stock s
+                where s.missing > 0
+                   or s.waiting > 0
+                   or s.held > 0
+                      and (select min(expires_at) from stock_hold
+                           where product_id = s.product_id and state = 'HELD') <= :now)
+        """;
     }
 
     @Override

@@ -100,7 +100,8 @@ class InvoiceHistoriesTest {
                     .as("seed %d: the VAT of %s", seed, bookings)
                     .isEqualTo(bookings.stream().mapToLong(Booking::vat).sum());
             for (var document : issued) {
-                checks.add(new Check(seed, document, ALL_PDFS || variants.add(Variant.of(document))));
+                checks.add(
+                        new Check(seed, document, ALL_PDFS || variants.add(Variant.of(document))));
                 happened.add(document.kind() + " " + document.reason());
                 happened.add(document.currency() + " " + document.tax().category());
             }

@@ -7,7 +7,6 @@ import com.winemall.local.bench.CrowdBench;
 import com.winemall.local.bench.Sale;
 import com.winemall.local.bench.Visitors;
 import java.net.URI;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

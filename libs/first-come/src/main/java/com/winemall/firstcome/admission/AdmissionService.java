@@ -1,9 +1,5 @@
 package com.winemall.firstcome.admission;
 
-import io.opentelemetry.context.Context;
-import java.util.stream.IntStream;
-import java.util.concurrent.Executor;
-import java.util.concurrent.CompletableFuture;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.winemall.firstcome.pool.Admission;
@@ -27,6 +23,7 @@ import com.winemall.firstcome.redis.PoolScripts;
 import com.winemall.firstcome.redis.ScriptReply;
 import com.winemall.firstcome.redis.Watermarks;
 import com.winemall.starter.IdGenerator;
+import io.opentelemetry.context.Context;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,7 +33,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Admits people to pools. Redis decides in one round trip, and a refusal needs no database. An

@@ -1,7 +1,5 @@
 package com.winemall.firstcome.batches;
 
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletableFuture;
 import com.winemall.firstcome.pool.AdmissionAttempt;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
@@ -9,6 +7,8 @@ import com.winemall.starter.web.ProblemException;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.springframework.http.ResponseEntity;

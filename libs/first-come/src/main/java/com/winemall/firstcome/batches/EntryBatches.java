@@ -1,14 +1,9 @@
 package com.winemall.firstcome.batches;
 
-import java.util.stream.IntStream;
-import static org.springframework.http.MediaType.APPLICATION_NDJSON_VALUE;
-import static org.springframework.http.MediaType.APPLICATION_JSON_VALUE;
-import org.springframework.http.HttpHeaders;
-import jakarta.servlet.http.HttpServletResponse;
-import jakarta.servlet.http.HttpServletRequest;
-import java.io.IOException;
 import static java.util.concurrent.CompletableFuture.completedFuture;
-import java.util.concurrent.CompletableFuture;
+import static org.springframework.http.MediaType.APPLICATION_JSON_VALUE;
+import static org.springframework.http.MediaType.APPLICATION_NDJSON_VALUE;
+
 import com.winemall.firstcome.admission.EntryWriter;
 import com.winemall.firstcome.batches.EntryApi.Decision;
 import com.winemall.firstcome.pool.AdmissionAttempt;
@@ -19,17 +14,23 @@ import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.Problem;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.idempotency.IdempotencyKey;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
+import org.springframework.http.HttpHeaders;
 import org.springframework.http.ResponseEntity;
 import org.springframework.security.oauth2.jwt.BadJwtException;
 import org.springframework.security.oauth2.jwt.JwtDecoder;
@@ -146,7 +147,10 @@ public class EntryBatches {
 
         void setAsideUnlessFirstCome(Slot<C> slot) {
             if (slot.command != null && !api.isFirstCome(slot.command)) {
-                slot.decision = completedFuture(new Decision.Again(Duration.ZERO, AdmissionAttempt.Wait.SIDE_BATCH));
+                slot.decision =
+                        completedFuture(
+                                new Decision.Again(
+                                        Duration.ZERO, AdmissionAttempt.Wait.SIDE_BATCH));
             }
         }
 

@@ -178,8 +178,8 @@ final class PollingJobScheduler implements SchedulingConfigurer {
             }
         }
 
-        /// Does nothing during a run. Otherwise each new timer would block one more thread behind
-        /// a run that hangs.
+        /// Does nothing during a run. Otherwise each new timer would block one more thread behind a
+        /// run that hangs.
         void stop(Instant now) {
             if (running.isLocked()) {
                 return;

@@ -189,7 +189,8 @@ public final class LockedBallot {
         var item = offer.items().get(cursor.item());
         var randomness = beacon == null ? "" : beacon.randomness();
         var seed = records.lottery().secret() + ":" + randomness + ":" + item.plan.productId();
-        int scored = records.scoreLots(item.id, cursor.item(), seed, cursor.place(), sizes.scores());
+        int scored =
+                records.scoreLots(item.id, cursor.item(), seed, cursor.place(), sizes.scores());
         cursor =
                 scored < sizes.scores()
                         ? new Cursor(cursor.item() + 1, cursor.after(), 0, 0, 0, "")

@@ -1,6 +1,5 @@
 package com.winemall.order.sales.entry;
 
-import java.util.concurrent.CompletableFuture;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.SaleId;
@@ -19,6 +18,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -57,8 +57,8 @@ public class EnterReleaseHandler {
 
     /// Decides about entries of one release together, in their order.
     ///
-    /// @return one for each entry; empty if its customer is not eligible. The attempt of a
-    ///   customer who gets something completes after its commit.
+    /// @return one for each entry; empty if its customer is not eligible. The attempt of a customer
+    ///   who gets something completes after its commit.
     public List<Optional<CompletableFuture<AdmissionAttempt>>> handleAll(
             SaleId release, List<EnterSale> entries) {
         var isForPool = forPool(entries);

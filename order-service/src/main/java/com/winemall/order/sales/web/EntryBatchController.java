@@ -1,11 +1,11 @@
 package com.winemall.order.sales.web;
 
-import jakarta.servlet.http.HttpServletResponse;
-import jakarta.servlet.http.HttpServletRequest;
-import java.io.IOException;
 import com.winemall.firstcome.batches.EntryBatches;
 import com.winemall.starter.security.AccessRules;
 import jakarta.annotation.security.RolesAllowed;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
@@ -25,7 +25,11 @@ class EntryBatchController {
 
     @RolesAllowed(AccessRules.SERVICE)
     @PostMapping("/batches/entries")
-    void enter(@RequestBody EntryBatches.Batch batch, HttpServletRequest request, HttpServletResponse response) throws IOException {
+    void enter(
+            @RequestBody EntryBatches.Batch batch,
+            HttpServletRequest request,
+            HttpServletResponse response)
+            throws IOException {
         batches.answer(batch, entries, request, response);
     }
 }

@@ -1,7 +1,7 @@
 package com.winemall.order.sales.web;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
-import java.util.concurrent.CompletableFuture;
+
 import com.winemall.contracts.SaleId;
 import com.winemall.firstcome.batches.BatchedEntry;
 import com.winemall.firstcome.batches.EntryApi;
@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import tools.jackson.core.JacksonException;

@@ -1,7 +1,5 @@
 package com.winemall.local.command;
 
-import com.winemall.local.parts.Part;
-import java.net.URI;
 import com.winemall.local.bench.Bench;
 import com.winemall.local.bench.CrowdBench;
 import com.winemall.local.bench.Load;
@@ -9,8 +7,9 @@ import com.winemall.local.bench.Sale;
 import com.winemall.local.bench.Visitors;
 import com.winemall.local.client.Addresses;
 import com.winemall.local.client.Ledger;
+import com.winemall.local.parts.Part;
+import java.net.URI;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -145,7 +144,8 @@ public final class BenchCommand implements Callable<Integer> {
         }
         var visitors = new Visitors(pages, Duration.ofSeconds(lead), refreshes, passwords);
         var gateways =
-                context.parts().gateways().stream().filter(Part::isRunning)
+                context.parts().gateways().stream()
+                        .filter(Part::isRunning)
                         .map(it -> URI.create("http://127.0.0.1:" + it.ports().getFirst()))
                         .toList();
         var bench =

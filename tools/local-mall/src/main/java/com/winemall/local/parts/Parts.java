@@ -185,7 +185,9 @@ public final class Parts {
     /// @param name `order-service#1` means `order-service`
     public Optional<Part> find(String name) {
         var plain = name.endsWith(NUMBER + 1) ? name.substring(0, name.length() - 2) : name;
-        return Stream.concat(all().stream(), gateways().stream()).filter(part -> part.name().equals(plain)).findFirst();
+        return Stream.concat(all().stream(), gateways().stream())
+                .filter(part -> part.name().equals(plain))
+                .findFirst();
     }
 
     public List<String> names() {

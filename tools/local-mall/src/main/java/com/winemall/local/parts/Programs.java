@@ -157,7 +157,8 @@ final class Programs {
 
     List<String> service(MallService service, int instance) {
         var app = app(service.id);
-        var command = options(service.id, List.of("-Xmx" + service.heapMegabytes + "m"), app.classPath());
+        var command =
+                options(service.id, List.of("-Xmx" + service.heapMegabytes + "m"), app.classPath());
         command.add(app.mainClass());
         command.add("--server.port=" + port(service, instance));
         command.add("--winemall.metrics.port=" + MallService.gatewayMetricsPort(instance));
@@ -225,10 +226,7 @@ final class Programs {
     /// @param young the part for new objects. Garbage that outlives it is not collected before the
     ///   heap has grown to `max`, so a smaller one takes more memory, not less.
     private static List<String> heap(int young, int initial, int max) {
-        return List.of(
-                "-Xmn" + young + "m",
-                "-Xms" + initial + "m",
-                "-Xmx" + max + "m");
+        return List.of("-Xmn" + young + "m", "-Xms" + initial + "m", "-Xmx" + max + "m");
     }
 
     private List<String> options(String program, List<String> heap, String classPath) {
