@@ -24,8 +24,6 @@ import com.winemall.contracts.order.SaleNotice.AllocationEnding;
 import com.winemall.contracts.order.SaleNotice.AllocationOffered;
 import com.winemall.contracts.order.SaleNotice.AllocationWithdrawn;
 import com.winemall.contracts.order.SaleNotice.RequestNotGranted;
-import com.winemall.firstcome.batches.BatchedEntry;
-import com.winemall.firstcome.batches.EntryApi;
 import com.winemall.firstcome.batches.EntryBatches;
 import com.winemall.firstcome.pool.AdmissionAttempt;
 import com.winemall.firstcome.redis.Watermarks;
@@ -36,9 +34,7 @@ import com.winemall.order.Shop;
 import com.winemall.order.orders.core.payments.PaymentProvider.Dispute;
 import com.winemall.order.orders.core.payments.PaymentProvider.DisputeStatus;
 import com.winemall.order.payments.RememberingProvider;
-import com.winemall.order.sales.entry.EnterSale;
 import com.winemall.order.shop.Members.Member;
-import com.winemall.starter.secret.Secret;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTopic;
 import java.time.Duration;
@@ -64,6 +60,7 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.support.TransactionOperations;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /// Allocations over HTTP. The test plays the saga, the [Warehouse] product-service.
 @OrderServiceTest
@@ -280,29 +277,29 @@ class AllocationIT {
         assertThat(answer.orElseThrow().status()).isEqualTo(201);
     }
 
+    private EntryBatches.Replies send(Map<String, Object> batch) {
+        var json = JsonMapper.shared();
+        var lines =
+                admin.withToken(null)
+                        .asService()
+                        .postForLines("/batches/entries", json.writeValueAsString(batch));
+        return json.readValue(lines.next(), EntryBatches.Replies.class);
+    }
+
     @Test
     void the_entries_of_a_side_batch_share_a_commit_and_see_each_other(
-            @Autowired EntryBatches batches,
-            @Autowired EntryApi<EnterSale> api,
             @Autowired Watermarks watermarks) {
         plan(4, "");
         list(kim, 1, lee, 1);
         var entries =
                 Stream.of(kim, park, lee, kim)
-                        .map(it ->
-                                new BatchedEntry(
-                                        id.toString(),
-                                        new Secret(as(it).token()),
-                                        null,
-                                        null,
-                                        null,
-                                        null))
+                        .map(it -> Map.of("poolId", id.toString(), "token", as(it).token()))
                         .toList();
         var watermark = new Watermarks.Watermark(UUID.randomUUID(), TestClock.now());
 
-        var first = batches.answer(new EntryBatches.Batch(entries, watermark), api);
+        var first = send(Map.of("entries", entries, "watermark", watermark));
         watermarks.report(watermark, Duration.ZERO);
-        var aside = batches.answer(new EntryBatches.Batch(entries, null), api);
+        var aside = send(Map.of("entries", entries));
 
         assertThat(first.replies())
                 .extracting(EntryBatches.Reply::waitsFor)
