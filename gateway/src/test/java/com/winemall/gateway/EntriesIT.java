@@ -172,6 +172,14 @@ class EntriesIT {
     }
 
     @Test
+    void an_entry_gets_503_if_its_commit_hangs(@Autowired ShortTimeouts timeouts) {
+        reply(_ -> Mono.just(PENDING), Mono.never());
+
+        assertThat(timeouts.during(ENTRY, () -> enter("{}")).code())
+                .isEqualTo("SERVICE_UNAVAILABLE");
+    }
+
+    @Test
     void an_entry_that_waits_for_a_draw_keeps_its_time_and_is_not_overtaken() {
         reply(_ -> Mono.just(batches.getLast().size() < 2 ? again("DRAW") : ADMITTED));
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {

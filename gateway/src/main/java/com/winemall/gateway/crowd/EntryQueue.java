@@ -27,6 +27,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.Disposable;
 import reactor.core.Disposables;
+import reactor.core.Exceptions;
 import reactor.core.publisher.Mono;
 
 /// Queues entries in the order of their arrival. One thread sends them, one batch at a time. The
@@ -177,7 +178,7 @@ final class EntryQueue {
             var outcomes = batches.send(kind, batch, watermark);
             var pending = apply(batch, outcomes.atOnce());
             if (!pending.isEmpty()) {
-                applyAfterCommit(pending, outcomes.afterCommit());
+                applyAfterCommit(pending, source, outcomes.afterCommit());
             }
             // The oldest entry still waits for a draw, so another gateway or instance has to go on
             // first.
@@ -188,12 +189,7 @@ final class EntryQueue {
                 LockSupport.parkNanos(after.toNanos());
             }
         } catch (RuntimeException | Error e) {
-            // The service hangs, so all waiting entries fail now. Otherwise each further batch
-            // would wait for its own timeout.
-            if (e.getCause() instanceof TimeoutException) {
-                source.drainTo(batch);
-            }
-            fail(batch, e);
+            fail(batch, source, e);
         }
     }
 
@@ -219,20 +215,25 @@ final class EntryQueue {
     }
 
     /// Returns at once, unless too many commits are under way.
-    private void applyAfterCommit(List<Waiting> pending, Mono<List<EntryOutcome>> outcomes) {
+    private void applyAfterCommit(
+            List<Waiting> pending,
+            BlockingQueue<Waiting> source,
+            Mono<List<EntryOutcome>> outcomes) {
         long place = pending.getFirst().place;
         uncommitted.add(place);
-        outcomes.doOnTerminate(
-                        () -> {
-                            uncommitted.remove(place);
-                            commits.release();
-                        })
+        outcomes.doOnTerminate(() -> uncommitted.remove(place))
                 .doOnNext(it -> apply(pending, it))
-                .subscribe(null, e -> fail(pending, e));
+                .doFinally(_ -> commits.release())
+                .subscribe(null, e -> fail(pending, source, e));
         commits.acquireUninterruptibly();
     }
 
-    private static void fail(List<Waiting> batch, Throwable cause) {
+    private static void fail(List<Waiting> batch, BlockingQueue<Waiting> source, Throwable cause) {
+        // The service hangs, so all waiting entries fail now. Otherwise each further batch would
+        // wait for its own timeout.
+        if (Exceptions.unwrap(cause) instanceof TimeoutException) {
+            source.drainTo(batch);
+        }
         if (!(cause instanceof CallNotPermittedException)) {
             log.atWarn()
                     .addKeyValue("entries", batch.size())
