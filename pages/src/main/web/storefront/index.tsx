@@ -4,12 +4,14 @@ import "../common/components.css";
 import "./storefront.css";
 import { render } from "preact";
 import { Router, type Route } from "../common/router";
+import { isLoggedIn } from "../common/session";
 import { LaterPage } from "./LaterPage";
 import { Layout } from "./Layout";
 import { NotFoundPage } from "./NotFoundPage";
 import paths from "./paths.json";
 import { ReleasePage } from "./release/ReleasePage";
 import { ShelfPage } from "./shelf/ShelfPage";
+import { loadLaterPages } from "./useLaterPages";
 import { WinePage } from "./wine/WinePage";
 
 /** The gateway reads paths.json too. A path without a page is a compile error. */
@@ -34,3 +36,7 @@ render(
   </Layout>,
   document.body,
 );
+
+// Members get the later pages at once, so that the winner of a release does not wait for a download
+// while the time to pay runs.
+if (isLoggedIn()) void loadLaterPages();

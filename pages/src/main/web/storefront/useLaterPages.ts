@@ -4,7 +4,7 @@ import { downloadLaterTexts } from "../messages/downloadLater";
 
 const download = createStore<typeof import("./laterPages") | "failed" | undefined>(undefined);
 
-async function loadLaterPages() {
+export async function loadLaterPages() {
   try {
     // The code would ask for its texts only when it has arrived, which is a round trip later.
     const [pages] = await Promise.all([import("./laterPages"), downloadLaterTexts()]);

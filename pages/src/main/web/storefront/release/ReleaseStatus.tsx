@@ -12,7 +12,6 @@ import { logInFirst } from "../../common/member";
 import { UnderWay } from "../order/UnderWay";
 import { StatusPanel } from "../StatusPanel";
 import { useDeliveryCost } from "../useDeliveryCost";
-import { useLaterPages } from "../useLaterPages";
 import { RemindMe } from "./RemindMe";
 import { openingOf } from "../../common/openingOf";
 import { useEntry } from "./useEntry";
@@ -22,8 +21,8 @@ import { laterPart } from "../laterPart";
 import { isDrawn, lotterySeconds } from "../../common/lottery";
 import { mayHavePlace } from "../places";
 
-// These parts are in the later download. Most of a crowd never sees them, and a winner downloads
-// them while the saga makes the order ready to be paid.
+// These parts are in the later download. Only members see them, and their browsers have already
+// loaded that code.
 const Admitted = laterPart((later) => later.Admitted);
 const Choice = laterPart((later) => later.Choice);
 const InLottery = laterPart((later) => later.InLottery);
@@ -77,8 +76,6 @@ function Status({
       ? { ...own.problem, code: "TOO_FEW" }
       : own.problem;
   const isJustSoldOut = problem?.code === "SOLD_OUT" && refusedAt === event;
-  // The texts of rare refusals are in the later download.
-  useLaterPages(!!problem && !(problem.code in messages.problems));
   if (event.calledOff) {
     return <Cancelled words={event.calledOff} />;
   }

@@ -479,30 +479,11 @@ class StorefrontIT extends ShoppingTest {
 
         shop.newShopper().enter(release).expect(201);
         assertThat(page.locator(".stock b")).hasText("59");
-        assertThat(requests).noneMatch(url -> url.contains("/laterPages"));
         button("Order one bottle").click();
 
         assertThat(heading("You came 2nd. One bottle is set aside for you")).isVisible();
         assertThat(requests)
                 .noneMatch(url -> url.contains("/api/") && !url.contains("/api/addresses"));
-    }
-
-    @Test
-    void the_text_of_a_rare_refusal_is_downloaded_when_it_is_needed() {
-        logIn();
-        var release = openRelease(Map.of());
-        page.routeWebSocket("**/live", WebSocketRoute::close);
-        var refusal =
-                new Route.FulfillOptions()
-                        .setStatus(403)
-                        .setContentType("application/problem+json")
-                        .setBody("{\"status\":403,\"code\":\"CONFLICT_OF_INTEREST\"}");
-        page.route("**/entries", route -> route.fulfill(refusal));
-        open(release);
-
-        button("Order one bottle").click();
-
-        assertThat(page.getByText("You have made a decision about this")).isVisible();
     }
 
     @Test

@@ -141,13 +141,13 @@ public final class CrowdBench {
         return URI.create("http://localhost:" + gateways.getFirst().getPort());
     }
 
-    private Assets assets(Sale sale) {
+    private List<String> assets(Sale sale) {
         try (var tab = new Tab(new Network(gateways, 0), results, _ -> {})) {
             return Assets.of(tab, sale.page());
         }
     }
 
-    private void visit(Plan plan, int number, Assets assets) {
+    private void visit(Plan plan, int number, List<String> assets) {
         long start = plan.sale().start().toEpochMilli();
         var login = plan.customers().get(number);
         try (var tab = new Tab(new Network(gateways, number), results, _ -> {})) {

@@ -51,8 +51,6 @@ final class Visit {
     /// The order may be pushed before the answer that names it.
     private boolean isPayable;
 
-    private List<String> missingAssets = List.of();
-
     /// @param provider for the payment provider's page
     Visit(Choice choice, Tab tab, Results results, HttpClient provider) {
         this.sale = choice.sale();
@@ -63,8 +61,7 @@ final class Visit {
     }
 
     /// Loads the page with an empty cache, and connects it.
-    void open(Login login, Arrival arrival, Assets assets) {
-        missingAssets = assets.later();
+    void open(Login login, Arrival arrival, List<String> assets) {
         switch (arrival) {
             case WITH_TOKEN -> tab.setCookie("access", login.accessToken());
             case REFRESHING ->
@@ -78,10 +75,7 @@ final class Visit {
         long began = now();
         var document = tab.get(sale.page()).text();
         if (arrival != Arrival.WITH_PASSWORD) {
-            assets.first().forEach(tab::get);
-        }
-        if (!sale.isRelease() || sale.hasSeveralWines()) {
-            loadLaterPages();
+            assets.forEach(tab::get);
         }
         long renewAgainAt = arrival == Arrival.REFRESHING ? renew() : 0;
         sale.answers().stream()
@@ -100,12 +94,6 @@ final class Visit {
         }
     }
 
-    /// The page of a release of one wine needs them only to show an order.
-    private void loadLaterPages() {
-        missingAssets.forEach(tab::get);
-        missingAssets = List.of();
-    }
-
     /// Renews the login as `session.ts` does: after a failure, the page goes on without a token.
     ///
     /// @return when to repeat the request; 0 if it has succeeded
@@ -122,10 +110,9 @@ final class Visit {
         return now() + 1000L * Math.max(1, response.retryAfter()) + between(0, 1000);
     }
 
-    private void logIn(Login login, Assets assets) {
+    private void logIn(Login login, List<String> assets) {
         var document = tab.get("/login").text();
-        assets.first().forEach(tab::get);
-        loadLaterPages();
+        assets.forEach(tab::get);
         Stream.of("/api/closure", "/api/login-providers")
                 .filter(path -> !document.contains('"' + path + '"'))
                 .forEach(tab::get);
@@ -173,7 +160,6 @@ final class Visit {
         }
         var order = hasWon && sale.isRelease() ? field(answer.body(), "orderId") : null;
         if (order != null) {
-            loadLaterPages();
             awaitPayable(order, answer.isPushed(), clickAt + PATIENCE);
         }
         if (hasWon) {
