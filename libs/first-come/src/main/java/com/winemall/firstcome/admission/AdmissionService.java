@@ -129,7 +129,8 @@ public class AdmissionService {
         }
         var entered = enter(poolId, arrivals);
         // Redis decides no arrival until a draw is stored, so all of them wait for its commit.
-        if (entered.entries().isEmpty() || !entered.ofDraw().isEmpty()) {
+        if (!entered.ofDraw().isEmpty()
+                || entered.replies().stream().noneMatch(it -> it.hasEntry(1))) {
             return store(poolId, arrivals, entered).stream()
                     .map(CompletableFuture::completedFuture)
                     .toList();
