@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +29,6 @@ import org.springframework.stereotype.Component;
 class EntryResults extends Worker {
 
     private static final Logger log = LoggerFactory.getLogger(EntryResults.class);
-    private static final long IDLE_LOOK_MILLIS = 200;
 
     /// Results are collected for this long, because each request to Kafka costs as much as dozens
     /// of results.
@@ -68,11 +66,11 @@ class EntryResults extends Worker {
     }
 
     @Override
-    protected void work() throws InterruptedException {
+    protected void work() {
         List<EntryDecided> batch = new ArrayList<>();
         while (isRunning() || !queue.isEmpty()) {
             try {
-                var first = queue.poll(IDLE_LOOK_MILLIS, TimeUnit.MILLISECONDS);
+                var first = take(queue);
                 if (first != null) {
                     batch.add(first);
                     if (isRunning() && queue.size() < BATCH_MAX) {
