@@ -7,7 +7,6 @@ import com.winemall.starter.Worker;
 import com.winemall.starter.messaging.MessagePublisher;
 import com.winemall.starter.messaging.MessagesNotSent;
 import com.winemall.starter.messaging.Outgoing;
-import com.winemall.starter.messaging.outbox.RushDetector;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
@@ -40,17 +39,14 @@ class EntryResults extends Worker {
 
     private final MessagePublisher publisher;
     private final IdGenerator ids;
-    private final RushDetector rush;
     private final BlockingQueue<EntryDecided> queue = new ArrayBlockingQueue<>(QUEUE_MAX);
     private final LongAdder overflowed = new LongAdder();
     private final Counter dropped;
 
-    EntryResults(
-            MessagePublisher publisher, IdGenerator ids, RushDetector rush, MeterRegistry meters) {
+    EntryResults(MessagePublisher publisher, IdGenerator ids, MeterRegistry meters) {
         super("entry-results");
         this.publisher = publisher;
         this.ids = ids;
-        this.rush = rush;
         this.dropped =
                 Counter.builder("winemall.event.results.dropped")
                         .description("entry results that were not sent")
@@ -76,7 +72,6 @@ class EntryResults extends Worker {
                     if (isRunning() && queue.size() < BATCH_MAX) {
                         LockSupport.parkNanos(LINGER.toNanos());
                     }
-                    awaitEndOfRush();
                     queue.drainTo(batch, BATCH_MAX - 1);
                     send(batch);
                 }
@@ -84,13 +79,6 @@ class EntryResults extends Worker {
             } finally {
                 batch.clear();
             }
-        }
-    }
-
-    /// The results wait for the end of a [RushDetector], as long as the queue has room for them.
-    private void awaitEndOfRush() {
-        while (isRunning() && rush.isOn() && queue.size() < QUEUE_MAX / 2) {
-            LockSupport.parkNanos(LINGER.toNanos());
         }
     }
 

@@ -2,9 +2,9 @@ package com.winemall.starter.messaging.outbox;
 
 import java.time.Duration;
 
-/// Tracks whether this instance is busy with a crowd. During a rush, messages for mails and for the
-/// history of entries are held back ([Outbox#addAfterRush]), because handling them would take
-/// processor time from customers who still wait for an answer or to pay. Sagas never wait for it.
+/// Tracks whether this instance is busy with a crowd. During a rush, messages that only lead to
+/// mails are held back ([Outbox#addAfterRush]), because handling them would take processor time
+/// from customers who still wait for an answer or to pay. Sagas never wait for it.
 public final class RushDetector {
 
     /// At least this many entries or admissions at once count as a crowd.
