@@ -1,5 +1,6 @@
 package com.winemall.gateway;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -8,9 +9,14 @@ import com.winemall.gateway.access.Identity;
 import com.winemall.test.TestClock;
 import com.winemall.tokens.TokenDecoder;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.net.http.WebSocket;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -30,6 +36,9 @@ import reactor.core.publisher.Mono;
 class WebSocketIT {
 
     private static final FakeFeed FEED = FakeBackends.ORDERS.feed();
+
+    /// As a client sends it, with a mask.
+    private static final byte[] EMPTY_CLOSE_FRAME = HexFormat.of().parseHex("888001020304");
 
     private final int port;
     private final MeterRegistry meters;
@@ -210,6 +219,39 @@ class WebSocketIT {
         connections.start();
 
         assertThat(code).isEqualTo(1001);
+    }
+
+    /// The JDK's client stops reading at the first close frame, so this test uses a socket.
+    @Test
+    void the_reply_to_a_close_frame_is_not_answered_with_a_second_one() throws IOException {
+        try (var socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            socket.setSoTimeout((int) OpenPage.TIMEOUT.toMillis());
+            var in = new DataInputStream(socket.getInputStream());
+            var handshake =
+                    """
+                    GET /api/live HTTP/1.1\r
+                    Host: localhost\r
+                    Connection: Upgrade\r
+                    Upgrade: websocket\r
+                    Sec-WebSocket-Version: 13\r
+                    Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r
+                    \r
+                    """;
+            socket.getOutputStream().write(handshake.getBytes(US_ASCII));
+            var answer = new StringBuilder();
+            while (!answer.toString().endsWith("\r\n\r\n")) {
+                answer.append((char) in.readUnsignedByte());
+            }
+
+            connections.stop();
+            int opcode = in.readUnsignedByte();
+            connections.start();
+            in.skipNBytes(in.readUnsignedByte());
+            socket.getOutputStream().write(EMPTY_CLOSE_FRAME);
+
+            assertThat(opcode).isEqualTo(Byte.toUnsignedInt(EMPTY_CLOSE_FRAME[0]));
+            assertThat(in.readAllBytes()).isEmpty();
+        }
     }
 
     // Watching.

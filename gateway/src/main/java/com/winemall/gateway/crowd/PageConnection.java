@@ -5,6 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.winemall.gateway.server.Client;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.netty.channel.ChannelPromise;
 import io.netty.handler.codec.http.websocketx.CloseWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.PingWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
@@ -163,11 +166,32 @@ final class PageConnection {
     void close(CloseReason reason) {
         if (isClosed.compareAndSet(false, true)) {
             onClose.accept(reason);
+            channel.pipeline().addLast(new SingleCloseFrame());
             channel.writeAndFlush(new CloseWebSocketFrame(reason.code, reason.text));
             // The client closes the connection when it has read the frame.
             channel.eventLoop()
                     .schedule(
                             () -> channel.close(), CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+        }
+    }
+
+    /// Reactor Netty does not know of a close frame that is written to the channel, and would
+    /// answer the client's reply with a second one. Chromium then logs an error, and reports the
+    /// code 1006 instead of ours.
+    private static final class SingleCloseFrame extends ChannelOutboundHandlerAdapter {
+
+        private boolean isSent;
+
+        @Override
+        @SuppressWarnings("FutureReturnValueIgnored") // the writer has the promise
+        public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
+            if (isSent && message instanceof CloseWebSocketFrame second) {
+                second.release();
+                promise.trySuccess();
+                return;
+            }
+            isSent |= message instanceof CloseWebSocketFrame;
+            context.write(message, promise);
         }
     }
 }
