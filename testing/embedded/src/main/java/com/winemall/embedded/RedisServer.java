@@ -1,5 +1,6 @@
 package com.winemall.embedded;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -9,7 +10,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import redis.embedded.core.ExecutableProvider;
 
 /// A Redis server process with an append-only file, listening on localhost. It keeps running after
@@ -18,6 +21,7 @@ public final class RedisServer implements AutoCloseable {
 
     private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
+    private static final List<String> INSTALLED_NAMES = List.of("valkey-server", "redis-server");
 
     private final Process process;
     private final int port;
@@ -27,14 +31,16 @@ public final class RedisServer implements AutoCloseable {
         this.port = port;
     }
 
-    /// Starts the server with existing or new data.
+    /// Starts the server with existing or new data. If the bundled Redis cannot run on this
+    /// machine, a `valkey-server` or `redis-server` from the `PATH` takes its place.
     ///
     /// @param binaries directory for the unpacked server
     /// @param data directory of the append-only file
+    /// @throws RedisNotInstalled if none of these programs can run
     /// @throws UncheckedIOException if it is not ready in time
     public static RedisServer start(Path binaries, Path data, int port, Path log) {
         try {
-            var program = program(binaries);
+            var program = program(binaries, System.getenv().getOrDefault("PATH", ""));
             Files.createDirectories(data);
             var process =
                     new ProcessBuilder(
@@ -76,7 +82,23 @@ public final class RedisServer implements AutoCloseable {
         process.onExit().join();
     }
 
-    private static Path program(Path binaries) throws IOException {
+    /// The bundled server is linked against libraries that a machine may lack: Homebrew's OpenSSL 3
+    /// on a Mac with Apple's processor, and glibc 2.34 with `libssl.so.3` on Linux.
+    ///
+    /// @param path the directories with installed programs, as in the variable `PATH`
+    static Path program(Path binaries, String path) throws IOException {
+        var installed =
+                INSTALLED_NAMES.stream()
+                        .flatMap(name ->
+                                Stream.of(path.split(File.pathSeparator))
+                                        .map(directory -> Path.of(directory, name)));
+        return Stream.concat(Stream.of(bundled(binaries)), installed)
+                .filter(RedisServer::canRun)
+                .findFirst()
+                .orElseThrow(RedisNotInstalled::new);
+    }
+
+    private static Path bundled(Path binaries) throws IOException {
         var program = binaries.resolve("redis-server");
         if (Files.notExists(program)) {
             Files.createDirectories(binaries);
@@ -88,6 +110,20 @@ public final class RedisServer implements AutoCloseable {
             }
         }
         return program;
+    }
+
+    private static boolean canRun(Path program) {
+        try {
+            var process =
+                    new ProcessBuilder(program.toString(), "--version")
+                            .redirectErrorStream(true)
+                            .redirectOutput(Redirect.DISCARD)
+                            .start();
+            return process.onExit().join().exitValue() == 0;
+        } catch (IOException _) {
+            // The file is missing, or is a program for another system.
+            return false;
+        }
     }
 
     private void awaitReady(Path log) throws IOException {

@@ -1,5 +1,6 @@
 package com.winemall.local.command;
 
+import com.winemall.embedded.RedisNotInstalled;
 import com.winemall.local.parts.MallHome;
 import com.winemall.local.parts.Part;
 import com.winemall.local.parts.Probe;
@@ -153,6 +154,8 @@ public final class Starting {
                 throw new Failure(part.name() + " was not started");
             }
             part.start();
+        } catch (RedisNotInstalled e) {
+            throw new Failure(Objects.requireNonNull(e.getMessage()));
         } catch (UncheckedIOException e) {
             throw new Failure(e.getMessage() + ": " + e.getCause());
         } finally {
