@@ -21,6 +21,7 @@ jobs:
           - kills -Dmall.rate=100 -Dmall.instances=2
           - crowds
           - replicas
+          - update
           - simulations
           - mutations
           - invoices
@@ -31,6 +32,8 @@ jobs:
       - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
         with:
           persist-credentials: false
+          # The part "update" builds the previous release from the history.
+          fetch-depth: 0
       - uses: actions/setup-java@c5195efecf7bdfc987ee8bae7a71cb8b11521c00 # v4.7.1
         with:
           distribution: temurin

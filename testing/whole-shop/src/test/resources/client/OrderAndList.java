@@ -9,8 +9,9 @@ import org.openapitools.client.model.NewOrder;
 import org.openapitools.client.model.Problem;
 import tools.jackson.databind.DeserializationFeature;
 
-/// A customer's program that knows the shop only through a generated client. `GeneratedClientIT`
-/// runs it with the shop's address, an access token and the name of a wine.
+/// A customer's program that knows the shop only through a generated client. `GeneratedClient` runs
+/// it with the shop's address, an access token, the name of a wine, and `FAIL` or `IGNORE` for the
+/// fields that its client does not know.
 class OrderAndList {
 
     public static void main(String[] arguments) throws ApiException {
@@ -21,7 +22,9 @@ class OrderAndList {
         client.setObjectMapper(
                 client.getObjectMapper()
                         .rebuild()
-                        .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+                        .configure(
+                                DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
+                                arguments[3].equals("FAIL"))
                         .build());
         var orders = new OrderApi(client);
 

@@ -9,6 +9,10 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import java.io.File;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -56,6 +60,13 @@ public final class Chromium implements ExecutionCondition, ParameterResolver, Af
     private static final Pattern REFUSALS =
             Pattern.compile("Failed to load resource: (net::|.* status of (4\\d\\d|503)).*");
 
+    /// The browser may report errors with this text during a test.
+    @Target(ElementType.METHOD)
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface ExpectedError {
+        String value();
+    }
+
     @Override
     public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
         return installed().isPresent() || "true".equals(System.getenv("CI"))
@@ -78,6 +89,10 @@ public final class Chromium implements ExecutionCondition, ParameterResolver, Af
         var tab = context.getStore(HERE).remove(Tab.class, Tab.class);
         if (tab != null) {
             tab.page().context().close();
+            var expected = context.getRequiredTestMethod().getAnnotation(ExpectedError.class);
+            if (expected != null) {
+                tab.complaints().removeIf(it -> it.contains(expected.value()));
+            }
             assertThat(tab.complaints()).isEmpty();
         }
     }

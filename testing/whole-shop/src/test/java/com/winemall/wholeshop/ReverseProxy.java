@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.winemall.local.client.MallClient;
 import com.winemall.local.parts.Probe;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -19,6 +20,9 @@ import java.util.regex.Pattern;
 /// connections.
 final class ReverseProxy implements AutoCloseable {
 
+    static final URI PLAIN_ADDRESS = URI.create("http://localhost:8079");
+
+    private static final String STATISTICS = "/load-balancer";
     private static final URI SHOP = URI.create(OpenMall.SHOP_URL);
     private static final Path DOCUMENT = Path.of("../../docs/operations.md");
 
@@ -74,13 +78,40 @@ final class ReverseProxy implements AutoCloseable {
     }
 
     static ReverseProxy haproxy(Path directory) throws IOException {
+        return haproxy(directory, documented("haproxy", directory));
+    }
+
+    /// HAProxy in front of the first two gateways, of which it calls those that are ready. It also
+    /// listens without TLS at [#PLAIN_ADDRESS].
+    static ReverseProxy loadBalancer(Path directory) throws IOException {
+        var gateways =
+                """
+                bind 127.0.0.1:%d
+                stats uri %s
+                option httpchk GET /actuator/health/readiness
+                timeout check 30s
+                default-server check inter 100ms rise 1 fall 1
+                server 8080 127.0.0.1:8080
+                server 8180 127.0.0.1:8180
+                """
+                        .formatted(PLAIN_ADDRESS.getPort(), STATISTICS);
+        var documented = documented("haproxy", directory);
+        return haproxy(directory, documented.replace("server gateway 127.0.0.1:8080", gateways));
+    }
+
+    /// Whether the [#loadBalancer] sends requests to the gateway on this port.
+    static boolean balancesTo(int port) {
+        var rows = new MallClient(PLAIN_ADDRESS).get(STATISTICS + ";csv", null).body().asString();
+        return rows.lines().anyMatch(it -> it.startsWith("shop," + port) && it.contains(",UP,"));
+    }
+
+    private static ReverseProxy haproxy(Path directory, String settings) throws IOException {
         var haproxy = InstalledProgram.named("haproxy");
         // HAProxy does not start unless it may open two files for each connection.
-        var settings =
-                documented("haproxy", directory)
-                        .replace("bind :", "bind 127.0.0.1:")
-                        .replace("maxconn 25000", "maxconn 100");
-        return start(haproxy.with("-db", "-f", file(directory, settings)), directory);
+        var local =
+                settings.replace("bind :", "bind 127.0.0.1:")
+                        .replace("maxconn 25000", "maxconn 500");
+        return start(haproxy.with("-db", "-f", file(directory, local)), directory);
     }
 
     @Override

@@ -8,12 +8,17 @@ import java.util.Comparator;
 
 /// The files of the local mall.
 ///
-/// @param project directory with the built jars
+/// @param project directory with the sources
+/// @param build directory with the built jars, which may be those of another version
 /// @param directory of everything that the mall writes
-public record MallHome(Path project, Path directory) {
+public record MallHome(Path project, Path build, Path directory) {
 
     public MallHome {
         made(directory);
+    }
+
+    public MallHome(Path project, Path directory) {
+        this(project, project, directory);
     }
 
     /// `.winemall/` in the project's directory.

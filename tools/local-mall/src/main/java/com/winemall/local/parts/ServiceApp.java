@@ -33,7 +33,7 @@ record ServiceApp(String classPath, String mainClass) {
     static ServiceApp of(MallHome home, String module, boolean runs) {
         var service = Path.of(module).getFileName().toString();
         var all = home.apps().resolve(service);
-        var built = built(home.project().resolve(module));
+        var built = built(home.build().resolve(module));
         var directory = all.resolve(fingerprint(built));
         var stored = directory.resolve("app.json");
         if (Files.exists(stored)) {

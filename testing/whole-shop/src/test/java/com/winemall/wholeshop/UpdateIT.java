@@ -1,0 +1,173 @@
+package com.winemall.wholeshop;
+
+import static com.winemall.wholeshop.OpenMall.OUT;
+import static com.winemall.wholeshop.OpenMall.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.microsoft.playwright.Page;
+import com.winemall.local.client.Customers;
+import com.winemall.local.client.MallClient;
+import com.winemall.local.command.Failure;
+import com.winemall.pages.Chromium;
+import com.winemall.wholeshop.GeneratedClient.UnknownFields;
+import com.winemall.wholeshop.UnfinishedWork.Rest;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The previous release is updated to the present build and taken back again, one service after the
+/// other, while customers order.
+@Tag("nightly")
+@Tag("update")
+@ExtendWith(Chromium.class)
+class UpdateIT {
+
+    private static final Path ORDER_OF_UPDATES = Path.of("../../deploy/order-of-updates.txt");
+
+    private static final int ORDERS_PER_SECOND = 3;
+    private static final int STEADY_CUSTOMERS = 50;
+    private static final String REFUSAL = "The database has data of a newer version";
+
+    @TempDir private Path directory;
+    @AutoClose private final TwoVersions mall = new TwoVersions();
+    @AutoClose private ReverseProxy loadBalancer;
+    @AutoClose private SteadyOrders orders;
+
+    private final MallClient client = new MallClient(ReverseProxy.PLAIN_ADDRESS);
+    private ShopCalls shop;
+
+    /// The gateway of version 1.0.0 sends a second close frame when it stops.
+    @Test
+    @Chromium.ExpectedError("Close received after close")
+    void what_the_previous_release_has_begun_ends_rightly_and_the_shop_can_go_back(Page page)
+            throws Exception {
+        loadBalancer = ReverseProxy.loadBalancer(directory);
+        mall.startPrevious();
+        shop = new ShopCalls(client);
+        var work = new UnfinishedWork(shop);
+        var rests =
+                new ArrayList<>(
+                        List.of(
+                                work.unpaidOrders(),
+                                work.halfRefundedOrder(),
+                                work.box(),
+                                work.halfPaidTransfer(),
+                                work.releaseWithWaitlist(),
+                                work.loginAndApiKey(),
+                                work.openPageWithPasskey(page)));
+        beginOrders();
+
+        for (var service : orderOfUpdates()) {
+            mall.start(mall.present(service));
+            rests.addAll(beginAtTheLastMoment(work, service));
+            mall.handOver(service, mall.previous(service), mall.present(service));
+            assertShopWorks(service + " was updated");
+        }
+
+        for (var rest : rests) {
+            rest.finish();
+        }
+        new GeneratedClient(
+                        TwoVersions.previousDescription(),
+                        directory.resolve("client"),
+                        ReverseProxy.PLAIN_ADDRESS)
+                .assertOrdersAndLists(shop.offers(), shop.newCustomer(), UnknownFields.IGNORE);
+        assertShopWorks("all that was begun has ended");
+        assertThat(mall.loggedErrors()).isEmpty();
+
+        assertPreviousRefusesNewData();
+        for (var service : orderOfUpdates().reversed()) {
+            mall.start(mall.previous(service));
+            mall.handOver(service, mall.present(service), mall.previous(service));
+            assertShopWorks(service + " was taken back");
+        }
+
+        orders.end();
+        OUT.println(orders.figures());
+        assertThat(orders.failed()).isEmpty();
+        eventually()
+                .untilAsserted(() ->
+                        assertThat(Set.copyOf(orders.known().values()))
+                                .containsOnly("NOTPAYED", "PREPARING"));
+        assertThat(orders.known().keySet()).isEqualTo(orders.placed().keySet());
+        assertThat(mall.loggedErrors()).allMatch(line -> line.contains(REFUSAL));
+    }
+
+    private static List<String> orderOfUpdates() throws IOException {
+        return Files.readAllLines(ORDER_OF_UPDATES).stream()
+                .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                .toList();
+    }
+
+    private void beginOrders() {
+        var wine = shop.offers().wine("Steady", 1_000_000);
+        var customers = Customers.make(STEADY_CUSTOMERS, shop.admin());
+        orders = SteadyOrders.begin(client, customers, wine, ORDERS_PER_SECOND);
+    }
+
+    /// This work goes on by itself, and would be over before its service is replaced.
+    private List<Rest> beginAtTheLastMoment(UnfinishedWork work, String service)
+            throws IOException {
+        return switch (service) {
+            case "notification-service" ->
+                    List.of(work.webhookThatFailsWhile(mall.previous(service)::isRunning));
+            case "product-service" -> List.of(work.runningImport());
+            case "order-service" -> List.of(work.ballotWithEntries(), work.runningDeadline());
+            default -> List.of();
+        };
+    }
+
+    /// A customer and a clerk use all services, whichever versions these have now.
+    private void assertShopWorks(String stage) {
+        OUT.println(stage);
+        shop.logIn();
+        var offers = shop.offers();
+        var customer = shop.newCustomer();
+        var release = offers.event("Stage", offers.wine("Stage", 1), 1);
+        var won = shop.pay(customer, shop.orderOf(shop.enter(release, customer).expect(201)));
+        var refusal = shop.enter(release, shop.newCustomer()).expect(409).body();
+        assertThat(refusal.get("code").asString()).as(stage).isEqualTo("SOLD_OUT");
+        shop.post(won + "/cancellation", Map.of("reason", "The bottle broke.")).expect(202);
+        shop.awaitRefunds(won, 1);
+
+        var coupon = offers.claim(offers.campaign(stage, 1), customer);
+        var more = Map.of("couponCode", coupon, "fulfilment", ShopCalls.DELIVERY);
+        var sent = shop.pay(customer, shop.order(customer, offers.wine("Stage", 1), 1, more));
+        shop.ship(sent);
+        shop.awaitMail(customer, ShopCalls.TRACKING_NUMBER);
+        assertThat(shop.get(sent + "/timeline")).as(stage).isNotEmpty();
+
+        eventually().untilAsserted(() -> assertThat(shop.brokenRules()).as(stage).isEmpty());
+        assertThat(shop.get("/api/dead-letters").get("content")).as(stage).isEmpty();
+        assertThat(orders.failed()).as(stage).isEmpty();
+    }
+
+    /// The runbook's way back from a new feature is to remove what the refusal names.
+    private void assertPreviousRefusesNewData() {
+        shop.logIn();
+        var end = Instant.now().plus(Duration.ofDays(1));
+        var key = Map.of("name", "With an end", "roles", List.of("CELLAR"), "expiresAt", end);
+        var id = shop.post("/api/keys", key).expect(201).body().get("id").asString();
+
+        assertThatThrownBy(() -> mall.start(mall.previous("user-service")))
+                .isInstanceOf(Failure.class);
+
+        eventually()
+                .untilAsserted(() ->
+                        assertThat(mall.loggedErrors())
+                                .anyMatch(line -> line.contains("API keys with an end")));
+        client.delete("/api/keys/" + id, shop.admin()).expect(204);
+    }
+}
