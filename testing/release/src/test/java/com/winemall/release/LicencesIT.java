@@ -24,7 +24,8 @@ import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/// Checks the licences of what the built jars and pages really contain.
+/// Checks the licences of what the built jars and pages really contain, and that the scan for
+/// vulnerabilities knows their native code.
 class LicencesIT {
 
     private static final String HOW_TO_WRITE =
@@ -37,6 +38,10 @@ class LicencesIT {
     /// The first of these only needs `LICENSE`, and the others need no notice.
     private static final Set<String> WITHOUT_NOTICE =
             Set.of("Apache-2.0", "MIT-0", "Public Domain");
+
+    /// Netty has written their native code itself, so its advisories name these artifacts.
+    private static final Set<String> WITH_OWN_NATIVE_CODE =
+            Set.of("netty-resolver-dns-native-macos", "netty-transport-native-epoll");
 
     private static final Path BUNDLE = ROOT.resolve("pages/target/classes/pages");
 
@@ -82,7 +87,7 @@ class LicencesIT {
         for (var library : libraries) {
             if (!WITHOUT_NOTICE.contains(licenceOf(library.declared()))
                     && !named.contains(library.name())
-                    && !hasLicenceText(library.jar())) {
+                    && !hasEntry(library.jar(), "(.*/)?LICENSE(\\.txt|\\.md)?")) {
                 missing.add(library.name());
             }
         }
@@ -106,6 +111,22 @@ class LicencesIT {
                                     .min((a, b) -> a.getNameCount() - b.getNameCount());
                     assertThat(served).as(name).contains(read(texts.orElseThrow()).strip());
                 });
+    }
+
+    @Test
+    void the_scan_knows_the_native_code_of_each_jar_in_its_present_version() throws IOException {
+        Set<String> withNativeCode = new TreeSet<>();
+        for (var library : libraries) {
+            if (hasEntry(library.jar(), ".*\\.(so|dylib|jnilib|dll)")
+                    && !WITH_OWN_NATIVE_CODE.contains(library.artifact())) {
+                withNativeCode.add(library.artifact() + "-" + nameOf(library.jar().getParent()));
+            }
+        }
+
+        assertThat(Project.yaml(Path.of("native-code.json")).findValuesAsText("jar"))
+                .as("give each jar's native code its tag or commit in native-code.json")
+                .isNotEmpty()
+                .hasSameElementsAs(withNativeCode);
     }
 
     @Test
@@ -197,10 +218,9 @@ class LicencesIT {
         return sizes;
     }
 
-    private static boolean hasLicenceText(Path jar) throws IOException {
+    private static boolean hasEntry(Path jar, String pattern) throws IOException {
         try (var zip = new ZipFile(jar.toFile())) {
-            return zip.stream()
-                    .anyMatch(it -> it.getName().matches("(.*/)?LICENSE(\\.txt|\\.md)?"));
+            return zip.stream().anyMatch(it -> it.getName().matches(pattern));
         }
     }
 
