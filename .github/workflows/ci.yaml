@@ -37,6 +37,36 @@ jobs:
             **/target/failsafe-reports/
           retention-days: 7
 
+  # The README's first command, on the other systems that it names.
+  local-mall:
+    strategy:
+      fail-fast: false
+      matrix:
+        system:
+          - macos-15
+          - ubuntu-24.04-arm
+    runs-on: ${{ matrix.system }}
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@c5195efecf7bdfc987ee8bae7a71cb8b11521c00 # v4.7.1
+        with:
+          distribution: temurin
+          java-version: "25"
+          cache: maven
+      - run: ./mall up
+      - run: ./mall demo
+      - run: ./mall down
+      - if: failure()
+        uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
+        with:
+          name: logs-on-${{ matrix.system }}
+          path: .winemall/logs/
+          include-hidden-files: true
+          retention-days: 7
+
   # Looks up the dependencies in the OSV database of vulnerabilities, and checks the manifests against the operators'
   # definitions. A release waits for this, too.
   dependencies-and-operators:
@@ -91,7 +121,13 @@ jobs:
 
   # Builds the images and tests the mall in containers.
   images:
-    runs-on: ubuntu-24.04
+    strategy:
+      fail-fast: false
+      matrix:
+        system:
+          - ubuntu-24.04
+          - ubuntu-24.04-arm
+    runs-on: ${{ matrix.system }}
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
@@ -107,6 +143,6 @@ jobs:
       - run: mvn --batch-mode --no-transfer-progress -Pcontainers -pl testing/whole-shop -am verify -Dit=ComposeIT
       - uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
         with:
-          name: bills-of-materials
+          name: bills-of-materials-${{ matrix.system }}
           path: "*/target/classes/META-INF/sbom/application.cdx.json"
           if-no-files-found: error

@@ -22,11 +22,12 @@ jobs:
       - name: The tag names the version of the sources
         run: test "$GITHUB_REF_NAME" = "v$(tools/version)"
 
-  # ghcr.io/<owner>/<module>:1.2.3 of the tag v1.2.3, with signed statements of what it was built from
+  # ghcr.io/<owner>/<module>:1.2.3-amd64 and -arm64 of the tag v1.2.3, with signed statements of what each was built from
   # and what its jar is made of: gh attestation verify oci://<image> --owner <owner>
+  # Each image is built on its own processor, because its start cache is recorded by running it.
   publish:
     needs: [ci, version]
-    runs-on: ubuntu-24.04
+    runs-on: ${{ matrix.architecture == 'arm64' && 'ubuntu-24.04-arm' || 'ubuntu-24.04' }}
     timeout-minutes: 30
     permissions:
       contents: read
@@ -35,8 +36,9 @@ jobs:
       attestations: write
     strategy:
       matrix:
+        architecture: [amd64, arm64]
         # The images of deploy/images/build.
-        module:
+        module: &modules
           - user-service
           - product-service
           - order-service
@@ -70,11 +72,13 @@ jobs:
           export WINEMALL_BASE_IMAGE WINEMALL_REPOSITORY WINEMALL_SOURCE WINEMALL_TAG
           deploy/images/build "$MODULE"
           image=$WINEMALL_REPOSITORY/$MODULE
-          docker push --quiet "$image:$WINEMALL_TAG"
+          docker tag "$image:$WINEMALL_TAG" "$image:$WINEMALL_TAG-$ARCHITECTURE"
+          docker push --quiet "$image:$WINEMALL_TAG-$ARCHITECTURE"
           echo "name=$image" >>"$GITHUB_OUTPUT"
           echo "digest=$(digest "$image:$WINEMALL_TAG")" >>"$GITHUB_OUTPUT"
         shell: bash
         env:
+          ARCHITECTURE: ${{ matrix.architecture }}
           MODULE: ${{ matrix.module }}
       - uses: actions/attest@1e69f48acb82d1966a394da916b4c1698aa569d6 # v4.2.2
         with:
@@ -93,9 +97,47 @@ jobs:
           push-to-registry: true
           create-storage-record: false
 
+  # Joins the two images of each module under the tag 1.2.3, from which Docker and Kubernetes pull the one that fits.
+  index:
+    needs: publish
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    permissions:
+      contents: read
+      packages: write
+      id-token: write
+      attestations: write
+    strategy:
+      matrix:
+        module: *modules
+    steps:
+      - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
+        with:
+          persist-credentials: false
+      - run: docker login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<<"$TOKEN"
+        env:
+          TOKEN: ${{ github.token }}
+      - id: index
+        run: |
+          image=$(deploy/images/repository)/$MODULE
+          tagged=$image:${GITHUB_REF_NAME#v}
+          docker buildx imagetools create --tag "$tagged" "$tagged-amd64" "$tagged-arm64"
+          digest=$(docker buildx imagetools inspect --format '{{json .Manifest}}' "$tagged" | jq --raw-output .digest)
+          echo "name=$image" >>"$GITHUB_OUTPUT"
+          echo "digest=$digest" >>"$GITHUB_OUTPUT"
+        shell: bash
+        env:
+          MODULE: ${{ matrix.module }}
+      - uses: actions/attest@1e69f48acb82d1966a394da916b4c1698aa569d6 # v4.2.2
+        with:
+          subject-name: ${{ steps.index.outputs.name }}
+          subject-digest: ${{ steps.index.outputs.digest }}
+          push-to-registry: true
+          create-storage-record: false
+
   # Publishes oci://ghcr.io/<owner>/charts/winemall in the same version, once all its images exist.
   chart:
-    needs: publish
+    needs: index
     runs-on: ubuntu-24.04
     timeout-minutes: 15
     permissions:
