@@ -124,7 +124,7 @@ class LicencesIT {
         }
 
         assertThat(Project.yaml(Path.of("native-code.json")).findValuesAsText("jar"))
-                .as("give each jar's native code its tag or commit in native-code.json")
+                .as("give each jar's native code its commit in native-code.json")
                 .isNotEmpty()
                 .hasSameElementsAs(withNativeCode);
     }
