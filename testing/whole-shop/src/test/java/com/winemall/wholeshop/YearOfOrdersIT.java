@@ -89,7 +89,7 @@ class YearOfOrdersIT {
         }
 
         page.navigate(SHOP + "/console/customers?q=" + YearOfOrders.PHONE);
-        page.getByText("Kim 12345").click();
+        page.getByLabel("Customers found").getByText("Kim 12345").click();
         assertThat(page.getByText("when it was sold out")).isVisible();
     }
 
