@@ -1,0 +1,129 @@
+package com.winemall.wholeshop;
+
+import static com.winemall.wholeshop.OpenMall.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import com.winemall.local.client.Customers;
+import com.winemall.local.client.Offers;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// Runs the commands that the documents give for a running mall, as they are written there.
+@Tag("nightly")
+@Tag(OpenMall.ONE_PROCESS)
+class DocumentedCommandsIT {
+
+    private static final Path DOCS = Path.of("../../docs");
+
+    /// Makes each call of curl print its status after its answer.
+    private static final String CURL_WITH_STATUS =
+            "curl() { command curl --silent --write-out '\\nHTTP %{http_code}\\n' \"$@\"; }\n";
+
+    @RegisterExtension private static final OpenMall MALL = new OpenMall();
+
+    @TempDir private Path directory;
+
+    @Test
+    void the_six_lines_of_the_local_mall_buy_a_wine() throws IOException {
+        new Offers(MALL.client(), MALL.admin()).wine("Almaviva", 2);
+        var lines = blocks("local-mall.md", "sh").getFirst().lines().toList();
+
+        var answers = bash(String.join("\n", lines.subList(0, lines.size() - 1)));
+
+        assertThat(answers).contains("\"status\":\"NOTPAYED\"", "\"status\":\"PREPARING\"");
+        eventually().untilAsserted(() -> assertThat(bash(lines.getLast())).contains("subject"));
+    }
+
+    @Test
+    void a_program_reads_the_orders_and_a_till_reports_its_sales() throws IOException {
+        var offers = new Offers(MALL.client(), MALL.admin());
+        var wine = offers.wine("At the counter", 6, Map.of("sku", "BAR-2019"));
+        var till = Map.of("name", "Documented", "roles", List.of("CELLAR"));
+        var key = MALL.client().post("/api/keys", MALL.admin(), till).expect(201).body().get("key");
+        Files.writeString(directory.resolve("sales.csv"), "sku,quantity\nBAR-2019,1\n");
+        var commands =
+                String.join("\n", blocks("integrations.md", "sh"))
+                        .replace("https://shop.example", "http://localhost:8080");
+
+        var output = bash(CURL_WITH_STATUS + "KEY=" + key + "\n" + commands);
+
+        assertThat(find("HTTP (\\d+)", output)).as(output).containsExactly("200", "200", "200");
+        var stock = MALL.client().get("/api/products/" + wine + "/stock", MALL.admin());
+        assertThat(stock.body().get("onHand").asInt()).isEqualTo(3);
+    }
+
+    /// The commands follow no script, so the order may be in the wrong state for one of them. The
+    /// other ids are unknown, and only the form of those commands is checked.
+    @ParameterizedTest
+    @MethodSource("callsOfTheRunbook")
+    void the_shop_understands_a_call_of_the_runbook(String call) throws IOException {
+        var command =
+                call.replace("<service>", "order-service")
+                        .replace("<order id>", call.contains("<order id>") ? newOrder() : "")
+                        .replaceAll("<[a-z ]*id>", UUID.randomUUID().toString());
+
+        var output = bash(blocks("runbook.md", "sh").getFirst() + CURL_WITH_STATUS + command);
+
+        var expected =
+                call.contains("<order id>") ? "20.|409" : call.contains("id>") ? "404" : "20.";
+        assertThat(find("HTTP (\\d+)", output)).as(output).allMatch(it -> it.matches(expected));
+        assertThat(output).contains("HTTP");
+    }
+
+    /// Leaves out the definitions of `ask` and `post`, and pipelines, which hide their answers.
+    static Stream<String> callsOfTheRunbook() throws IOException {
+        var runbook = Files.readString(DOCS.resolve("runbook.md"));
+        return Stream.concat(
+                        blocks("runbook.md", "sh").stream().flatMap(String::lines),
+                        find("`([^`\n]+)`", runbook.replaceAll("(?s)```.*?```", "")).stream())
+                .filter(line -> line.matches("(ask|post|curl) [^|]+"))
+                .distinct();
+    }
+
+    @ParameterizedTest
+    @MethodSource("statementsOfTheRunbook")
+    void a_database_accepts_a_statement_of_the_runbook(String statement) {
+        var explained = "explain " + statement.replace("%", "%%");
+
+        assertThat(MallDatabases.ALL)
+                .map(database -> catchThrowable(() -> MallDatabases.run(database, explained)))
+                .containsNull();
+    }
+
+    static Stream<String> statementsOfTheRunbook() throws IOException {
+        return blocks("runbook.md", "sql").stream().filter(it -> !it.startsWith("create database"));
+    }
+
+    private static String newOrder() {
+        var wine = new Offers(MALL.client(), MALL.admin()).wine("Runbook", 1);
+        var token = Customers.make(1, MALL.admin()).getFirst().accessToken();
+        var order = Map.of("lines", List.of(Map.of("productId", wine, "quantity", 1)));
+        var placed = MALL.client().post("/api/orders", token, order, Map.of("Prefer", "wait=30"));
+        return placed.expect(202).body().get("id").asString();
+    }
+
+    private String bash(String script) throws IOException {
+        return InstalledProgram.named("bash").run("-ec", "cd '" + directory + "'\n" + script);
+    }
+
+    private static List<String> blocks(String document, String language) throws IOException {
+        return find("(?s)```" + language + "\n(.*?)```", Files.readString(DOCS.resolve(document)));
+    }
+
+    private static List<String> find(String pattern, String text) {
+        return Pattern.compile(pattern).matcher(text).results().map(it -> it.group(1)).toList();
+    }
+}
