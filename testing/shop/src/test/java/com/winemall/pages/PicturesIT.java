@@ -9,6 +9,7 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.LoadState;
 import com.microsoft.playwright.options.ScreenshotAnimations;
+import com.winemall.shop.Shopper;
 import com.winemall.shop.Wine;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
@@ -263,6 +265,43 @@ class PicturesIT extends ConsoleTest {
         assertThat(page.locator(".stats").first()).containsText("Sold");
         assertThat(link("Viña Almaviva 2020")).isVisible();
         save("console-release");
+    }
+
+    @Test
+    @Order(10)
+    void release_in_motion() throws IOException {
+        var wine = sample("Almaviva");
+        merchant.receive(wine, 36);
+        var start = atHour(1, 19);
+        var release = merchant.planSale(wine, 36, start, Map.of("name", "Viña Almaviva 2020"));
+        shop.advanceClockTo(start.minusSeconds(20));
+        var crowd = shop.newShoppers(30);
+        logIn(newCustomer("Sora").login());
+        page.setViewportSize(1000, 600);
+        open("/events/" + release.id());
+
+        try (var picture = new MovingPicture(page, PICTURES.resolve("release.gif"))) {
+            // The button becomes active one second before the start.
+            for (int seconds = 4; seconds > 1; seconds--) {
+                page.waitForFunction(
+                        "text => document.querySelector('main').innerText.includes(text)",
+                        "00:0" + seconds);
+                picture.addFrame(Duration.ofMillis(700));
+            }
+            assertThat(button("Order one bottle")).isEnabled();
+            merchant.awaitStatus(release, "OPEN");
+            picture.addFrame(Duration.ofMillis(700));
+            for (int won = 6; won <= crowd.size(); won += 6) {
+                Shopper.atOnce(crowd.subList(won - 6, won), it -> it.enter(release).expect(201));
+                assertThat(page.locator("main"))
+                        .containsText(Pattern.compile("(?<!\\d)" + (36 - won) + "\\s*left"));
+                picture.addFrame(Duration.ofMillis(300));
+            }
+            button("Order one bottle").click();
+            assertThat(heading("You came 31st")).isVisible();
+            page.waitForLoadState(LoadState.NETWORKIDLE);
+            picture.addFrame(Duration.ofSeconds(3));
+        }
     }
 
     private Wine sample(String words) {
