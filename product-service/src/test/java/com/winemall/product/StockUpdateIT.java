@@ -28,6 +28,7 @@ import com.winemall.test.TestTopic;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -154,12 +155,12 @@ class StockUpdateIT {
     void a_bottle_that_a_paid_order_lacked_is_not_taken_again_by_a_count() {
         var order = paid(1);
         var at = TestClock.now();
-        sell("r-1", 10, TestClock.now());
+        sell("r-1", 10, at.plus(2, ChronoUnit.MICROS));
         count(10, at);
         takeBack(order, true);
         wines.receive(wine, 5, "delivery").expectStatus().isOk();
 
-        count(10, at.plusNanos(1000));
+        count(10, at.plus(1, ChronoUnit.MICROS));
 
         assertOnHand(5);
     }
