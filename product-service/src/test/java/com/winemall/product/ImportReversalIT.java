@@ -28,6 +28,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.client.RestTestClient;
@@ -149,6 +150,20 @@ class ImportReversalIT {
 
         assertThat(undo(id)).isEqualTo("0 undone, 1 kept");
         assertThat(price(wine)).isEqualTo(270_000);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {45_000, 270_000})
+    void a_bottle_whose_price_staff_have_changed_does_not_become_a_case_again(long importedPrice) {
+        var wine = wines.add(Map.of("packSize", 6, "price", 270_000));
+        var id = imported("", "id,packSize,price\n%s,1,%d".formatted(wine, importedPrice));
+        wines.change(wine, Map.of("price", 47_000)).expectStatus().isOk();
+
+        assertThat(undo(id)).isEqualTo("0 undone, 1 kept");
+
+        assertThat(keptFields(id)).contains("packSize");
+        assertThat(wines.get(wine).get("packSize").asInt()).isEqualTo(1);
+        assertThat(price(wine)).isEqualTo(47_000);
     }
 
     @Test

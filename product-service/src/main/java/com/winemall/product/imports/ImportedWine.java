@@ -19,8 +19,8 @@ import org.springframework.util.DigestUtils;
 ///
 /// @param formerCells the earlier text of each cell that the import has changed; null for a new
 ///   wine
-/// @param storedCells those cells and the cells of the wine's size, as the import has left them;
-///   null for a new wine, and if version 1.0.0 has stored the row
+/// @param storedCells those cells and the wine's size and price, as the import has left them; null
+///   for a new wine, and if version 1.0.0 has stored the row
 /// @param fingerprint of the wine's cells after the import. Unlike the time of the last change, it
 ///   matches again when a later import has been undone
 record ImportedWine(
@@ -29,10 +29,8 @@ record ImportedWine(
         @Nullable Map<String, String> storedCells,
         String fingerprint) {
 
-    /// A former price is wrong for another size, so it only comes back together with these.
-    private static final Set<String> SIZE = Set.of("bottleMl", "packSize");
-
-    private static final String PRICE = "price";
+    /// A price is wrong for another size, so if one of these cells stays, all of them do.
+    private static final Set<String> SIZE_AND_PRICE = Set.of("bottleMl", "packSize", "price");
 
     /// @param before null for a new wine
     static ImportedWine of(ProductId id, @Nullable Map<String, String> before, NewProduct stored) {
@@ -48,7 +46,7 @@ record ImportedWine(
         return new ImportedWine(
                 id,
                 former,
-                cellsOf(after, Stream.concat(changed.stream(), SIZE.stream())),
+                cellsOf(after, Stream.concat(changed.stream(), SIZE_AND_PRICE.stream())),
                 fingerprint(after, former));
     }
 
@@ -86,8 +84,8 @@ record ImportedWine(
     static Map<String, String> without(Map<String, String> former, Collection<String> columns) {
         Map<String, String> rest = new HashMap<>(former);
         columns.forEach(rest::remove);
-        if (columns.stream().anyMatch(SIZE::contains)) {
-            rest.remove(PRICE);
+        if (columns.stream().anyMatch(SIZE_AND_PRICE::contains)) {
+            SIZE_AND_PRICE.forEach(rest::remove);
         }
         return rest;
     }
