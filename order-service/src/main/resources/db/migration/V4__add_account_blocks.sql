@@ -2,5 +2,5 @@
 create table account_block (
     customer_id uuid primary key,
     version     bigint not null, -- of the member
-    ended_at    timestamptz      -- null while the account is blocked
+    ended_at    timestamptz      -- null while the account is blocked, and -infinity if it never was
 );

@@ -38,12 +38,22 @@ class AccountBlocks {
                 .update();
     }
 
+    /// An account that was never blocked gets a row, too, so that a block which its end has
+    /// overtaken is known to be outdated.
     private void end(List<CustomerChanged> changes) {
         jdbc.sql(
                         """
-                        update account_block set version = changed.version, ended_at = changed.at
-                        from unnest(:ids::uuid[], :versions::bigint[], :ats::timestamptz[]) as changed (id, version, at)
-                        where customer_id = changed.id and ended_at is null and account_block.version < changed.version
+                        with changed as (
+                            select distinct on (id) *
+                            from unnest(:ids::uuid[], :versions::bigint[], :ats::timestamptz[]) as given (id, version, at)
+                            order by id, version desc)
+                        insert into account_block (customer_id, version, ended_at)
+                        select id, version, '-infinity' from changed
+                        on conflict (customer_id) do update
+                        set version = excluded.version,
+                            ended_at = coalesce(account_block.ended_at,
+                                                (select at from changed where id = excluded.customer_id))
+                        where account_block.version < excluded.version
                         """)
                 .param("ids", texts(changes, CustomerChanged::customerId))
                 .param("versions", texts(changes, CustomerChanged::version))
