@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /// The units of an order that are no longer in the shop, because they were handed over or written
 /// off. A count of the stock is compared with them (ADR 88).
@@ -33,8 +34,12 @@ public record DepartedUnits(Order order, List<Adjustment> adjustments) {
                                 Integer::sum));
     }
 
-    /// An order does not keep the time of its shipment, which is no later than its last change.
+    /// A shipment of version 1.0.0 has no time, but is no later than the order's last change.
     private Instant latestHandover() {
-        return Objects.requireNonNullElse(order.handover().receivedAt(), order.updatedAt());
+        var handover = order.handover();
+        return Stream.of(handover.shippedAt(), handover.receivedAt())
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(order.updatedAt());
     }
 }

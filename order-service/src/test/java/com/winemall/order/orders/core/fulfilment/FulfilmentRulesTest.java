@@ -253,6 +253,18 @@ class FulfilmentRulesTest {
     }
 
     @Test
+    void bottles_have_left_with_their_first_parcel_even_if_its_number_is_corrected_later() {
+        var it = anOrder().paid();
+        ship(it, PARCEL);
+        ship(it.at(NOON.plusSeconds(120)), new Shipment("Vine Post", "2"));
+
+        var departed = new DepartedUnits(it.order, List.of());
+
+        assertThat(departed.at(NOON.minusSeconds(60))).isEmpty();
+        assertThat(departed.at(NOON.plusSeconds(60))).containsKey(ALMAVIVA);
+    }
+
+    @Test
     void a_second_parcel_is_no_correction() {
         var it = anOrder().paid();
         var two = new Shipment("Vine Post", List.of(new Parcel("1", null), new Parcel("2", null)));
