@@ -5,7 +5,7 @@ import { releaseTexts } from "../../messages/later";
 import type { Entry } from "../../common/api";
 import { Countdown, useSecondsLeft } from "../../common/Countdown";
 import { time } from "../../common/format";
-import { keepFirstReceipt, keepReceipt, keptReceipt } from "../keptReceipt";
+import { keepReceipt, keptReceipt } from "../keptReceipt";
 import { LeaveQueue } from "../LeaveQueue";
 import { SaveReceipt } from "../SaveReceipt";
 import { StatusPanel } from "../StatusPanel";
@@ -21,9 +21,17 @@ type Props = {
   reload: () => Promise<unknown>;
 };
 
+/** Keeps the first receipt of each draw. Who loses in one tier can get a lot for the next one. */
+export function keepLotReceipt(event: string, receipt: string) {
+  const kept = keptReceipt(event);
+  if (!kept || drawOf(kept) < drawOf(receipt)) keepReceipt(event, receipt);
+}
+
+const drawOf = (receipt: string) => Date.parse(claimsOf(receipt).drawAt);
+
 /** The status of a customer who waits for the draw. */
 export function InLottery({ event, entry, pack, reload }: Props) {
-  useEffect(() => keepFirstReceipt(event, entry.lotReceipt), [event, entry.lotReceipt]);
+  useEffect(() => keepLotReceipt(event, entry.lotReceipt), [event, entry.lotReceipt]);
   return (
     <StatusPanel title={text.entered}>
       <Countdown seconds={useSecondsLeft(entry.drawAt)} />
