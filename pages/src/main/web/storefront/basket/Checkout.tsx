@@ -59,7 +59,6 @@ export function Checkout({ lines, onRefused, children }: Props) {
     typed: interrupted?.purchase.order.fulfilment as Order["fulfilment"],
     recipient: buyer.name,
   });
-  const box = useBoxChoice(isDelivery && !!known);
   const billing = useBillingChoice(interrupted?.purchase.plan.billingAddress);
   const method = useMethodChoice(start.ways, {
     isDelivery,
@@ -71,6 +70,8 @@ export function Checkout({ lines, onRefused, children }: Props) {
   const age = useAgeConfirmation(!start.confirmedAge);
   const discount = coupon ? discountOf(coupon, subtotal) : 0;
   const total = subtotal - discount + deliveryCost;
+  // An order that costs nothing is paid at once, and only an unpaid one can be added to a box.
+  const box = useBoxChoice(isDelivery && !!known && total > 0);
 
   const send = (purchase: Purchase) =>
     run(async () => {
