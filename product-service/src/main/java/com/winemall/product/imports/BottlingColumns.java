@@ -18,7 +18,6 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /// Reads the vintage, the size and the bottles in a case. Each may stand in a variant, in its own
 /// column or in the name. The first of these counts, and one that says otherwise gives a warning. A
@@ -27,15 +26,12 @@ final class BottlingColumns {
 
     static final List<String> VARIANTS = List.of("variant", "variant2", "variant3");
 
-    /// The answer that each price is for a case, even if its row names none.
-    private static final String ALWAYS_CASE = "ALWAYS_CASE";
-
     /// Shopify and Square give these names to the only variant of a product.
     private static final Set<String> PLAIN_VARIANTS = Set.of("defaulttitle", "regular");
 
     private static final String VINTAGE = "vintage";
-    private static final String SIZE = "bottleMl";
-    private static final String PACK = "packSize";
+    static final String SIZE = "bottleMl";
+    static final String PACK = "packSize";
 
     /// The fields that sort wines into groups, which may be those of a size.
     private static final List<String> SHELVES =
@@ -52,7 +48,6 @@ final class BottlingColumns {
             List.of(
                     187, 200, 250, 375, 500, 620, 750, 1000, 1500, 2250, 3000, 4500, 5000, 6000,
                     9000, 12_000, 15_000, 18_000);
-    private static final List<Integer> USUAL_PACKS = List.of(1, 2, 3, 4, 6, 8, 12, 18, 24, 48);
 
     /// These words are a size only if they are all that the cell has.
     private static final Map<String, Integer> SIZE_CELLS =
@@ -73,39 +68,19 @@ final class BottlingColumns {
     private final Map<String, WrittenName> cellsRead = new HashMap<>();
     private final Map<String, Shelf> shelvesRead = new HashMap<>();
     private final Question unit;
-    private final Question pricePer;
-    private final Question caseSize;
-    private final boolean asksAboutPrices;
+    private final CasePrices cases;
     private final Map<List<String>, Set<String>> pricesOfNamesakes = new HashMap<>();
 
     BottlingColumns(MappedFile file, ImportMode mode, int thisYear) {
         this.file = file;
         this.thisYear = thisYear;
         this.unit = unit();
+        this.cases = new CasePrices(file, mode);
         for (var row : file.has(SIZE) ? List.<MappedFile.Row>of() : file.rows()) {
             pricesOfNamesakes
                     .computeIfAbsent(identity(row::get), _ -> new HashSet<>())
                     .add(row.get("price"));
         }
-        this.asksAboutPrices = PriceColumn.isAskedAbout(file, mode);
-        var answers =
-                asksAboutPrices
-                        ? List.of("BOTTLE", "CASE", ALWAYS_CASE)
-                        : List.of("BOTTLE", "CASE");
-        this.pricePer =
-                Question.aboutColumn(
-                        PACK,
-                        Question.Kind.PRICE_PER,
-                        file.title("price"),
-                        answers.stream().map(ReadingOption::of).toList(),
-                        asksAboutPrices ? null : presumedPricePer(mode));
-        this.caseSize =
-                Question.aboutColumn(
-                        PACK,
-                        Question.Kind.CASE_SIZE,
-                        file.title("price"),
-                        USUAL_PACKS.stream().skip(1).map(ReadingOption::of).toList(),
-                        null);
     }
 
     /// The title and the numbers may each show the unit. If they disagree, the merchant decides.
@@ -148,26 +123,6 @@ final class BottlingColumns {
                 .provenByValues();
     }
 
-    /// This is for the calls that do not always ask. A case in the name or the size is what is
-    /// sold. A column of cases may only say how the supplier ships.
-    private @Nullable PricePer presumedPricePer(ImportMode mode) {
-        if (mode != ImportMode.ROW_BY_ROW || !file.has("price") || file.title(PACK).equals(PACK)) {
-            return PricePer.CASE;
-        }
-        var titled = PricePer.namedIn(file.title("price"));
-        if (titled.size() == 1) {
-            return titled.getFirst();
-        }
-        boolean areNamed =
-                file.rows().stream()
-                        .filter(row -> !Set.of("", "1").contains(row.get(PACK)))
-                        .allMatch(row ->
-                                Stream.of("name", SIZE)
-                                        .anyMatch(it ->
-                                                !WrittenName.of(row.get(it)).packs().isEmpty()));
-        return areNamed ? PricePer.CASE : null;
-    }
-
     void read(WrittenRow row) {
         var stated = new Stated();
         var name = WrittenName.of(row.mayComplete() ? row.cell("name") : "");
@@ -181,7 +136,7 @@ final class BottlingColumns {
         readName(row, name, stated);
         first(row, VINTAGE, stated.vintages).ifPresent(it -> putVintage(row, it));
         first(row, SIZE, stated.sizes).ifPresent(it -> putSize(row, it));
-        putPack(row, first(row, PACK, stated.packs), stated);
+        cases.putPack(row, first(row, PACK, stated.packs), stated.isSoldAsCase);
         // A wine that a list without sizes has at several prices probably comes in several sizes.
         if (stated.sizes.isEmpty()
                 && (file.has(SIZE)
@@ -394,35 +349,6 @@ final class BottlingColumns {
         }
     }
 
-    private void putPack(WrittenRow row, Optional<Integer> named, Stated stated) {
-        var per = PricePer.notedIn(row.text("price")).map(PricePer::name);
-        if (per.isEmpty() && (asksAboutPrices || named.orElse(1) > 1)) {
-            per = row.ask(pricePer);
-            if (per.isEmpty()) {
-                return;
-            }
-        }
-        var answer = per.orElse(PricePer.CASE.name());
-        if (answer.equals(PricePer.BOTTLE.name())) {
-            // A row without a pack would also match a case, and give it the price of one bottle.
-            if (named.isPresent() || row.isGuided()) {
-                row.put(PACK, 1);
-            }
-            if (named.orElse(1) > 1 && stated.isSoldAsCase) {
-                row.warnOfContradiction(PACK);
-            }
-            return;
-        }
-        var bottles =
-                answer.equals(ALWAYS_CASE) && named.isEmpty() && !row.hasFault(PACK)
-                        ? row.ask(caseSize).map(Integer::valueOf)
-                        : named;
-        bottles.ifPresent(it -> {
-            row.put(PACK, it);
-            row.warnIf(!USUAL_PACKS.contains(it), PACK);
-        });
-    }
-
     private static Optional<Integer> ask(WrittenRow row, String field, String word) {
         var known = word.equals(row.text(SIZE)) ? SIZE_CELLS.get(WrittenNumbers.plain(word)) : null;
         return known != null
@@ -432,7 +358,7 @@ final class BottlingColumns {
                                         field,
                                         field,
                                         word,
-                                        field.equals(SIZE) ? OFFERED_SIZES : USUAL_PACKS,
+                                        field.equals(SIZE) ? OFFERED_SIZES : CasePrices.USUAL_PACKS,
                                         null))
                         .map(Integer::valueOf);
     }
