@@ -2,6 +2,7 @@ package com.winemall.pages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.JsonParser;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.BrowserType;
@@ -65,6 +66,21 @@ public final class Chromium implements ExecutionCondition, ParameterResolver, Af
     @Retention(RetentionPolicy.RUNTIME)
     public @interface ExpectedError {
         String value();
+    }
+
+    /// Gives the page a virtual authenticator for passkeys, whose user agrees to everything at
+    /// once.
+    public static void addAuthenticator(Page page) {
+        var options =
+                """
+                {"options": {"protocol": "ctap2", "transport": "internal", "hasResidentKey": true,
+                             "hasUserVerification": true, "isUserVerified": true}}
+                """;
+        var tools = page.context().newCDPSession(page);
+        tools.send("WebAuthn.enable");
+        tools.send(
+                "WebAuthn.addVirtualAuthenticator",
+                JsonParser.parseString(options).getAsJsonObject());
     }
 
     @Override

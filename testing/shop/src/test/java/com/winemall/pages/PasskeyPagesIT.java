@@ -3,13 +3,12 @@ package com.winemall.pages;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.gson.JsonParser;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.WaitUntilState;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Passkeys with Chromium's virtual authenticator, whose user agrees to everything at once.
+/// Passkeys with Chromium's virtual authenticator.
 @Tag("slow")
 class PasskeyPagesIT extends ShoppingTest {
 
@@ -18,7 +17,7 @@ class PasskeyPagesIT extends ShoppingTest {
         var member = shop.newShopper().login();
         // Without a choice, the pages would change to the language of the account.
         page.addInitScript("localStorage.setItem('language', 'en')");
-        addAuthenticator();
+        Chromium.addAuthenticator(page);
         open("/login?then=/orders");
         button("Use a passkey").click();
         assertThat(page.getByText("No passkey was used")).isVisible();
@@ -49,18 +48,5 @@ class PasskeyPagesIT extends ShoppingTest {
         page.locator("details[open]").getByLabel("Current password").fill(member.password());
         button("Remove passkey").click();
         assertThat(page.getByText("Passkey: Laptop")).isHidden();
-    }
-
-    private void addAuthenticator() {
-        var options =
-                """
-                {"options": {"protocol": "ctap2", "transport": "internal", "hasResidentKey": true,
-                             "hasUserVerification": true, "isUserVerified": true}}
-                """;
-        var tools = page.context().newCDPSession(page);
-        tools.send("WebAuthn.enable");
-        tools.send(
-                "WebAuthn.addVirtualAuthenticator",
-                JsonParser.parseString(options).getAsJsonObject());
     }
 }

@@ -128,6 +128,15 @@ final class OpenMall implements BeforeAllCallback, BeforeEachCallback {
         eventually().untilAsserted(() -> assertThat(broken()).isEmpty());
     }
 
+    /// Skips the test if another program uses a port of these parts.
+    static void assumeFreePorts(Parts parts) {
+        for (var part : parts.all()) {
+            for (int port : part.ports()) {
+                assumeTrue(Probe.isFree(port), "port " + port + " of " + part.name() + " is taken");
+            }
+        }
+    }
+
     static ConditionFactory eventually() {
         return eventually(TIMEOUT);
     }
@@ -157,13 +166,7 @@ final class OpenMall implements BeforeAllCallback, BeforeEachCallback {
             client = new MallClient(Addresses.gateway(settings(false)));
             home.forgetData();
             parts = parts(false);
-            for (var part : parts.all()) {
-                for (int port : part.ports()) {
-                    assumeTrue(
-                            Probe.isFree(port),
-                            "port " + port + " of " + part.name() + " is taken");
-                }
-            }
+            assumeFreePorts(parts);
         }
 
         /// Restarts the services in one process, or each in its own, if necessary.

@@ -39,6 +39,7 @@ final class TwoVersions implements AutoCloseable {
         assumeTrue(
                 Files.exists(PREVIOUS_BUILD.resolve("built")),
                 "Run testing/release/build-previous first");
+        OpenMall.assumeFreePorts(previous);
         home.forgetData();
         MallHome.deleteRecursively(home.logs());
         previous.offerAll();

@@ -11,12 +11,12 @@ import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.partitioningBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.gson.JsonParser;
 import com.microsoft.playwright.Page;
 import com.sun.net.httpserver.HttpServer;
 import com.winemall.local.client.Addresses;
 import com.winemall.local.client.Customers;
 import com.winemall.local.client.MallClient;
+import com.winemall.pages.Chromium;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -320,7 +320,7 @@ final class UnfinishedWork {
         var tomorrow = Instant.now().plus(Duration.ofDays(1));
         var wine = shop.offers().wine("Awaited", 1);
         var release = shop.offers().plannedEvent("Awaited", wine, 1, tomorrow, Map.of());
-        addAuthenticator(page);
+        Chromium.addAuthenticator(page);
         page.addInitScript("localStorage.setItem('language', 'en')");
         page.navigate(SHOP_URL + "/login?then=/account");
         page.getByLabel("Email address").fill(member.email());
@@ -350,19 +350,6 @@ final class UnfinishedWork {
             click(page, "Use a passkey");
             page.waitForURL(SHOP_URL + "/orders");
         };
-    }
-
-    private static void addAuthenticator(Page page) {
-        var options =
-                """
-                {"options": {"protocol": "ctap2", "transport": "internal", "hasResidentKey": true,
-                             "hasUserVerification": true, "isUserVerified": true}}
-                """;
-        var tools = page.context().newCDPSession(page);
-        tools.send("WebAuthn.enable");
-        tools.send(
-                "WebAuthn.addVirtualAuthenticator",
-                JsonParser.parseString(options).getAsJsonObject());
     }
 
     /// @param answer the status with which the receiver has answered
