@@ -81,7 +81,7 @@ export function CustomerPage({ id }: { id: string }) {
           {
             title: words.story,
             cell: (order) => (
-              <p class="story">
+              <p class="wide-cell">
                 {storyOf(order)} {order.placedBy && words.placedBy({ name: order.placedBy })}
               </p>
             ),

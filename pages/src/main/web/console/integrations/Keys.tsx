@@ -3,7 +3,7 @@ import { apiPath } from "../../common/apiPath";
 import { now } from "../../common/clock";
 import { ConfirmButton } from "../../common/ConfirmButton";
 import { Field, type Fields } from "../../common/Field";
-import { date, time } from "../../common/format";
+import { date, dayAndTime } from "../../common/format";
 import { call } from "../../common/session";
 import { forgetAnswers } from "../../common/useLoaded";
 import { Action } from "../Action";
@@ -16,7 +16,7 @@ import { instantOf, thisMinute } from "../typedTime";
 
 const ROLES = ["CELLAR", "SUPPORT", "ACCOUNTING"] as const;
 
-const when = (at: string) => `${date(at)}, ${time(at)}`;
+const when = (at: string) => dayAndTime(at, date);
 
 export function Keys() {
   const words = text.apiKeys;

@@ -1,7 +1,7 @@
 import type { Order } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
 import { ConfirmButton } from "../../common/ConfirmButton";
-import { day, money, time } from "../../common/format";
+import { day, dayAndTime, money } from "../../common/format";
 import { numbersOf } from "../../common/Parcels";
 import { call } from "../../common/session";
 import { useLoaded } from "../../common/useLoaded";
@@ -13,7 +13,7 @@ import { winesOf } from "./OrdersPage";
 import { Destination } from "./Destination";
 import { onlyReads } from "../staff";
 
-const when = (at: string) => `${day(at)}, ${time(at)}`;
+const when = (at: string) => dayAndTime(at, day);
 
 export const deadlineOf = ({ respondBy }: Dispute) =>
   respondBy ? when(respondBy) : text.askProvider;

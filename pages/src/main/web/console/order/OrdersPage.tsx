@@ -63,7 +63,7 @@ export function OrdersPage() {
           { title: text.order, cell: ({ id }) => <OrderLink id={id} /> },
           { title: text.customer, cell: ({ customerId }) => <CustomerName id={customerId} /> },
           { title: text.state, cell: (order) => <OrderState of={order} /> },
-          { title: text.wine, cell: (order) => <div class="story">{winesOf(order)}</div> },
+          { title: text.wine, cell: (order) => <div class="wide-cell">{winesOf(order)}</div> },
           { title: text.total, cell: (order) => <OrderTotal of={order} />, isAmount: true },
           { title: text.placed, cell: ({ placedAt }) => <Since at={placedAt} />, isAmount: true },
         ]}

@@ -133,7 +133,7 @@ export function ShopMethodFields({ of: { waysToPay, pickup } }: { of: Api["ShopS
 
 /**
  * Returns the methods among which a sale can choose, or none if the shop has only one. The shop is
- * loaded again, because its ways may have changed since the console was opened.
+ * loaded again, because its methods may have changed since the console was opened.
  */
 export function useMethodsForSales() {
   const ways = useLoaded("/api/shop").data?.waysToPay ?? [];

@@ -74,7 +74,6 @@ export function AddToBox({ order, reload, isFolded }: OrderProps & { isFolded: b
       {isAsked && open?.length === 0 && <p role="status">{text.none}</p>}
       {open?.map((first) => (
         <Offer key={first.id} first={first} onFull={onFull}>
-          {" "}
           <div class="row">
             <button
               class="button"

@@ -2,7 +2,7 @@ import { apiPath } from "../../common/apiPath";
 import { messages } from "../../messages";
 import { ballotTexts, releaseTexts } from "../../messages/later";
 import type { SaleEvent } from "../../common/api";
-import { longDay, time, money } from "../../common/format";
+import { dayAndTime, money } from "../../common/format";
 import { byDeadline, deadlineText, type Deadline } from "../../common/nextDeadline";
 import { openingOf } from "../../common/openingOf";
 import { Page } from "../../common/Page";
@@ -63,9 +63,7 @@ function Row({ event, deadline }: { event: SaleEvent; deadline?: Deadline }) {
           {wine && !hasList ? titleOf(wine) : event.name}
         </a>
         <p class="soft">
-          {deadline
-            ? deadlineText(deadline)
-            : `${longDay(event.startsAt)} ${time(event.startsAt)},`}{" "}
+          {deadline ? deadlineText(deadline) : `${dayAndTime(event.startsAt)},`}{" "}
           {hasList
             ? summaryOf(event)
             : messages.units({ count: event.quantity, pack: wine?.packSize ?? 1 })}
