@@ -5222,7 +5222,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Request for more bottles
+      summary: Request more bottles
       tags:
       - Wish
       x-problem-codes:

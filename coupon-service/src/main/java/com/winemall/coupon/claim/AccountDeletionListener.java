@@ -14,12 +14,12 @@ import org.springframework.stereotype.Component;
 @Component
 class AccountDeletionListener extends BatchListener<UserEvent> {
 
-    private final AccountDeletions departures;
+    private final AccountDeletions deletions;
     private final PersonalDataEraser eraser;
 
-    AccountDeletionListener(AccountDeletions departures, PersonalDataEraser eraser) {
+    AccountDeletionListener(AccountDeletions deletions, PersonalDataEraser eraser) {
         super(Topics.USER_EVENTS, "queues");
-        this.departures = departures;
+        this.deletions = deletions;
         this.eraser = eraser;
     }
 
@@ -30,7 +30,7 @@ class AccountDeletionListener extends BatchListener<UserEvent> {
 
     @Override
     protected void handle(List<UserEvent> events) {
-        departures.add(events.stream().map(event -> event.customerId().value()).toList());
+        deletions.add(events.stream().map(event -> event.customerId().value()).toList());
         eraser.erase(events.stream().map(UserEvent::customerId).toList());
     }
 }

@@ -116,7 +116,7 @@ class AdmissionServiceIT {
     private final JdbcPools rows;
     private final PoolScripts scripts;
     private final FirstComeLimits limits;
-    private final AccountDeletions departures;
+    private final AccountDeletions deletions;
     private final UUID gateway = UUID.randomUUID();
     private final List<UUID> opened = new ArrayList<>();
 
@@ -136,7 +136,7 @@ class AdmissionServiceIT {
             JdbcPools rows,
             PoolScripts scripts,
             FirstComeLimits limits,
-            AccountDeletions departures) {
+            AccountDeletions deletions) {
         this.service = service;
         this.pools = pools;
         this.admissions = admissions;
@@ -152,7 +152,7 @@ class AdmissionServiceIT {
         this.rows = rows;
         this.scripts = scripts;
         this.limits = limits;
-        this.departures = departures;
+        this.deletions = deletions;
     }
 
     /// An open pool would be reconciled ten times a second during all later tests.
@@ -455,7 +455,7 @@ class AdmissionServiceIT {
         enter(other, List.of(gone, next));
 
         for (int time = 0; time < 2; time++) {
-            transaction.executeWithoutResult(_ -> departures.add(List.of(gone)));
+            transaction.executeWithoutResult(_ -> deletions.add(List.of(gone)));
             await().atMost(TIMEOUT).until(() -> isDone(gone));
         }
 

@@ -56,7 +56,7 @@ class LotteryIT {
     @Autowired private Lotteries lotteries;
     @Autowired private Lots lots;
     @Autowired private Watermarks watermarks;
-    @Autowired private AccountDeletions departures;
+    @Autowired private AccountDeletions deletions;
     @Autowired private TestShop.Owner owner;
     @Autowired private TransactionOperations transaction;
     @Autowired private JdbcClient jdbc;
@@ -176,7 +176,7 @@ class LotteryIT {
         open(1);
         var people = withLots(2);
 
-        transaction.executeWithoutResult(_ -> departures.add(people.subList(0, 1)));
+        transaction.executeWithoutResult(_ -> deletions.add(people.subList(0, 1)));
         await().atMost(TIMEOUT)
                 .until(() ->
                         lots.lastOf(pool, people.getFirst()).orElseThrow().state()

@@ -14,8 +14,8 @@ import com.winemall.notification.mail.Mails;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
-/// Writes mails to customers on the waitlists of sales and on the lists of allocations. Customers
-/// who are served get a mail about their order instead.
+/// Writes mails to customers on the waitlists of sales and on the lists of allocations, and to the
+/// entrants of ballots. Customers who are served get a mail about their order instead.
 ///
 /// The message about a place on a waitlist is held back during a rush, so it can arrive after the
 /// waitlist has ended or the sale was cancelled. `OutdatedMails` finds such a mail, and relies on

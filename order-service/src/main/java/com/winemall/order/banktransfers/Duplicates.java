@@ -88,8 +88,7 @@ final class Duplicates {
                 return false;
             }
             // A transfer to another account keeps its match when a later file frees it. A forged
-            // one
-            // must not borrow a colleague's upload from a real transfer of the same payer.
+            // one must not borrow a colleague's upload from a real transfer of the same payer.
             if (isOnOtherAccount() || other.isOnOtherAccount()) {
                 return transfer.orderNumbers().equals(other.transfer.orderNumbers());
             }

@@ -23,7 +23,7 @@ public record PlaceOrder(Order order, @Nullable StoredAnswer answer) {
 
         /// The customer may not reserve so many units of this product.
         ///
-        /// @param backordered the units that the customer's other reservations ask for
+        /// @param backordered the units that the customer's other backorders ask for
         record TooManyBackordered(int backordered, int max) implements Refusal {}
 
         /// The customer has to pay or cancel other orders first.

@@ -33,11 +33,11 @@ public class DeleteProductHandler {
                     "stock_movement",
                     "stock");
 
-    private final ProductUsage commitments;
+    private final ProductUsage usage;
     private final JdbcClient jdbc;
 
-    DeleteProductHandler(ProductUsage commitments, JdbcClient jdbc) {
-        this.commitments = commitments;
+    DeleteProductHandler(ProductUsage usage, JdbcClient jdbc) {
+        this.usage = usage;
         this.jdbc = jdbc;
     }
 
@@ -55,7 +55,7 @@ public class DeleteProductHandler {
                 find(
                         "select id from product where id = any(:ids::uuid[]) order by id for no key update",
                         ids);
-        commitments.lock(known);
+        usage.lock(known);
 
         Map<ProductId, Outcome> outcomes = new HashMap<>();
         find(

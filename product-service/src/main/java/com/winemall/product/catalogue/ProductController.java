@@ -57,7 +57,7 @@ class ProductController {
     /// Orders of the wines wait while they are changed together, so their number is limited.
     private static final int CHANGED_TOGETHER_MAX = 200;
 
-    private final ProductUsage commitments;
+    private final ProductUsage usage;
     private final ProductRows rows;
     private final FormerPrices formerPrices;
     private final Products products;
@@ -73,7 +73,7 @@ class ProductController {
     private final ProductFields changedFields;
 
     ProductController(
-            ProductUsage commitments,
+            ProductUsage usage,
             ProductRows rows,
             FormerPrices formerPrices,
             Products products,
@@ -87,7 +87,7 @@ class ProductController {
             Clock clock,
             JsonMapper json,
             Validator validator) {
-        this.commitments = commitments;
+        this.usage = usage;
         this.rows = rows;
         this.formerPrices = formerPrices;
         this.products = products;
@@ -144,7 +144,7 @@ class ProductController {
                 caller != null && caller.isStaff() && request.getHeader(SharedRead.HEADER) == null;
         if (product.wine().status() == WineStatus.DRAFT
                 && !isForStaff
-                && !commitments.disclose(product.id())) {
+                && !usage.disclose(product.id())) {
             throw ProductProblem.notFound(id);
         }
         return product;
@@ -281,7 +281,7 @@ class ProductController {
         }
         // Each step below locks the stock of only some wines, which could deadlock with orders.
         if (changed.size() > 1) {
-            commitments.lock(productIds);
+            usage.lock(productIds);
         }
         products.changeAll(changed, clock.instant(), indexing);
         changed.values().forEach(product -> refuse(product.wine().bottling().contradictions()));

@@ -38,7 +38,7 @@ public class Products {
     private final JdbcClient jdbc;
     private final ApplicationEventPublisher events;
     private final FormerPrices formerPrices;
-    private final ProductUsage commitments;
+    private final ProductUsage usage;
 
     Products(
             CatalogueEntries entries,
@@ -46,13 +46,13 @@ public class Products {
             JdbcClient jdbc,
             ApplicationEventPublisher events,
             FormerPrices formerPrices,
-            ProductUsage commitments) {
+            ProductUsage usage) {
         this.entries = entries;
         this.entityManager = entityManager;
         this.jdbc = jdbc;
         this.events = events;
         this.formerPrices = formerPrices;
-        this.commitments = commitments;
+        this.usage = usage;
     }
 
     /// Adds products with their stock and its first movement, with the same few statements for any
@@ -167,7 +167,7 @@ public class Products {
     }
 
     private void requireSameWine(ProductId id, List<String> changed) {
-        if (!changed.isEmpty() && commitments.existForLocked(id)) {
+        if (!changed.isEmpty() && usage.existForLocked(id)) {
             throw new ProblemException(
                     ProductProblem.PRODUCT_OFFERED_OR_ORDERED,
                     "A sale offers this wine, or customers have ordered it. Add the other vintage or size as a wine of its own",

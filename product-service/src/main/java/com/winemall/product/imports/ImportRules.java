@@ -25,8 +25,8 @@ class ImportRules {
     private final Predicate<ProductId> isOfferedOrOrdered;
 
     @Autowired
-    ImportRules(ProductSheet sheet, ProductUsage commitments) {
-        this(sheet, commitments::existFor);
+    ImportRules(ProductSheet sheet, ProductUsage usage) {
+        this(sheet, usage::existFor);
     }
 
     ImportRules(ProductSheet sheet, Predicate<ProductId> isOfferedOrOrdered) {

@@ -30,12 +30,12 @@ class ImportedWines {
     private static final JsonMapper JSON = JsonMapper.shared();
     private static final TypeReference<Map<String, String>> CELLS = new TypeReference<>() {};
 
-    private final ProductUsage commitments;
+    private final ProductUsage usage;
     private final JdbcClient jdbc;
     private final ProductRows rows;
 
-    ImportedWines(ProductUsage commitments, JdbcClient jdbc, ProductRows rows) {
-        this.commitments = commitments;
+    ImportedWines(ProductUsage usage, JdbcClient jdbc, ProductRows rows) {
+        this.usage = usage;
         this.jdbc = jdbc;
         this.rows = rows;
     }
@@ -123,7 +123,7 @@ class ImportedWines {
     /// Returns the new wines that the shop has used since the import. It locks the stock of all, so
     /// that no order or sale gets one until the transaction ends.
     Map<ProductId, Reason> newAndUsed(UUID importId, Collection<ProductId> ids) {
-        commitments.lock(ids);
+        usage.lock(ids);
         // The condition on updated_at lets its index skip the holds from before the import.
         return jdbc
                 .sql(

@@ -51,7 +51,7 @@ class Replenishments {
     /// @param failedSince a failure after this counts as recent
     /// @return those that were opened
     List<Replenishment> open(
-            List<ReorderNeed> shortfalls, Instant failedSince, Instant leaseEnd, Instant now) {
+            List<ReorderNeed> needs, Instant failedSince, Instant leaseEnd, Instant now) {
         return jdbc.sql(
                         """
                         insert into replenishment (
@@ -69,9 +69,9 @@ class Replenishments {
                         returning %s
                         """
                                 .formatted(COLUMNS))
-                .param("ids", texts(shortfalls, _ -> ids.next()))
-                .param("products", texts(shortfalls, ReorderNeed::productId))
-                .param("quantities", ints(shortfalls, ReorderNeed::quantity))
+                .param("ids", texts(needs, _ -> ids.next()))
+                .param("products", texts(needs, ReorderNeed::productId))
+                .param("quantities", ints(needs, ReorderNeed::quantity))
                 .param("leaseEnd", utc(leaseEnd))
                 .param("failedSince", utc(failedSince))
                 .param("now", utc(now))

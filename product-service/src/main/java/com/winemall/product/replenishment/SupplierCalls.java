@@ -74,16 +74,16 @@ class SupplierCalls extends LeasedJob<Replenishment> implements StockWatcher {
         this.clock = clock;
     }
 
-    /// Opens requests for the batch's shortfalls. If a poll is delivered again, its request already
+    /// Opens requests for what the batch needs. If a poll is delivered again, its request already
     /// exists and no second one is opened.
     @Override
     public void changed(StockBatch batch) {
-        var shortfalls = batch.shortfalls();
-        if (shortfalls.isEmpty()) {
+        var needs = batch.reorderNeeds();
+        if (needs.isEmpty()) {
             return;
         }
         var failedSince = batch.now().minus(settings.restAfterFailure());
-        var opened = replenishments.open(shortfalls, failedSince, leaseEnd(), batch.now());
+        var opened = replenishments.open(needs, failedSince, leaseEnd(), batch.now());
         if (opened.isEmpty()) {
             return;
         }

@@ -162,7 +162,7 @@ public final class Stock {
     /// Returns what to order from the supplier. More is ordered if a reservation was refused, if
     /// the last unit was sold while there are backorders, or if the units have changed and are at
     /// or below the reorder point.
-    Optional<ReorderNeed> shortfall() {
+    Optional<ReorderNeed> reorderNeed() {
         if (reorder == null || !forSale) {
             return Optional.empty();
         }

@@ -349,8 +349,8 @@ public final class StockBatch {
     }
 
     /// Products to order from the supplier.
-    public List<ReorderNeed> shortfalls() {
-        return stocks.values().stream().flatMap(stock -> stock.shortfall().stream()).toList();
+    public List<ReorderNeed> reorderNeeds() {
+        return stocks.values().stream().flatMap(stock -> stock.reorderNeed().stream()).toList();
     }
 
     /// The time of all changes.

@@ -25,15 +25,15 @@ class ReorderNeedTest {
 
     @Test
     void stock_at_or_below_the_reorder_point_is_a_shortfall() {
-        assertThat(batchAfterReserving(2, stockOf(5, new ReorderPolicy(3, 12))).shortfalls())
+        assertThat(batchAfterReserving(2, stockOf(5, new ReorderPolicy(3, 12))).reorderNeeds())
                 .containsExactly(TWELVE_MORE);
-        assertThat(batchAfterReserving(1, stockOf(5, new ReorderPolicy(3, 12))).shortfalls())
+        assertThat(batchAfterReserving(1, stockOf(5, new ReorderPolicy(3, 12))).reorderNeeds())
                 .isEmpty();
     }
 
     @Test
     void there_is_a_shortfall_when_an_order_is_refused() {
-        assertThat(batchAfterReserving(6, stockOf(5, new ReorderPolicy(-1, 12))).shortfalls())
+        assertThat(batchAfterReserving(6, stockOf(5, new ReorderPolicy(-1, 12))).reorderNeeds())
                 .containsExactly(TWELVE_MORE);
     }
 
@@ -43,7 +43,7 @@ class ReorderNeedTest {
 
         batch.handle(reserve(1, WhenOutOfStock.BACKORDER));
 
-        assertThat(batch.shortfalls()).containsExactly(TWELVE_MORE);
+        assertThat(batch.reorderNeeds()).containsExactly(TWELVE_MORE);
     }
 
     @Test
@@ -53,7 +53,7 @@ class ReorderNeedTest {
 
             batch.handle(reserve(WhenOutOfStock.BACKORDER, new OrderLine(ALMAVIVA, 999)));
 
-            assertThat(batch.shortfalls()).as(free + " bottles are free").isEmpty();
+            assertThat(batch.reorderNeeds()).as(free + " bottles are free").isEmpty();
             assertThat(batch.soldOut()).as("the advertisement goes on").isEmpty();
             assertThat(batch.events()).isEmpty();
         }
@@ -78,7 +78,7 @@ class ReorderNeedTest {
 
         batch.handle(reserve(2, WhenOutOfStock.CANCEL));
 
-        assertThat(batch.shortfalls()).containsExactly(TWELVE_MORE);
+        assertThat(batch.reorderNeeds()).containsExactly(TWELVE_MORE);
     }
 
     @Test
@@ -97,31 +97,31 @@ class ReorderNeedTest {
                         0,
                         new ReorderPolicy(-1, 12));
 
-        assertThat(reviewed(backordered).shortfalls()).isEmpty();
+        assertThat(reviewed(backordered).reorderNeeds()).isEmpty();
     }
 
     @Test
     void selling_the_last_one_alone_is_no_shortfall_without_a_reorder_point() {
-        assertThat(batchAfterReserving(5, stockOf(5, new ReorderPolicy(-1, 12))).shortfalls())
+        assertThat(batchAfterReserving(5, stockOf(5, new ReorderPolicy(-1, 12))).reorderNeeds())
                 .isEmpty();
     }
 
     @Test
     void without_a_reorder_quantity_there_is_no_shortfall() {
-        assertThat(batchAfterReserving(6, stockOf(5, null)).shortfalls()).isEmpty();
+        assertThat(batchAfterReserving(6, stockOf(5, null)).reorderNeeds()).isEmpty();
     }
 
     @Test
     void unchanged_stock_is_no_shortfall() {
-        assertThat(batchOf(stockOf(0, new ReorderPolicy(3, 12))).shortfalls()).isEmpty();
+        assertThat(batchOf(stockOf(0, new ReorderPolicy(3, 12))).reorderNeeds()).isEmpty();
     }
 
     @Test
     void stock_is_low_after_its_reorder_point_was_raised() {
-        assertThat(reviewed(stockOf(3, new ReorderPolicy(3, 12))).shortfalls())
+        assertThat(reviewed(stockOf(3, new ReorderPolicy(3, 12))).reorderNeeds())
                 .containsExactly(TWELVE_MORE);
-        assertThat(reviewed(stockOf(4, new ReorderPolicy(3, 12))).shortfalls()).isEmpty();
-        assertThat(reviewed(stockOf(0, new ReorderPolicy(-1, 12))).shortfalls()).isEmpty();
+        assertThat(reviewed(stockOf(4, new ReorderPolicy(3, 12))).reorderNeeds()).isEmpty();
+        assertThat(reviewed(stockOf(0, new ReorderPolicy(-1, 12))).reorderNeeds()).isEmpty();
     }
 
     @Test
@@ -140,7 +140,7 @@ class ReorderNeedTest {
                         0,
                         new ReorderPolicy(-1, 12));
 
-        assertThat(reviewed(backordered).shortfalls()).containsExactly(TWELVE_MORE);
+        assertThat(reviewed(backordered).reorderNeeds()).containsExactly(TWELVE_MORE);
     }
 
     @Test
@@ -167,7 +167,7 @@ class ReorderNeedTest {
                         new OrderLine(ALMAVIVA, 1),
                         new OrderLine(barolo, 1)));
 
-        assertThat(batch.shortfalls()).containsExactly(TWELVE_MORE);
+        assertThat(batch.reorderNeeds()).containsExactly(TWELVE_MORE);
     }
 
     @Test

@@ -42,10 +42,10 @@ import org.jspecify.annotations.Nullable;
 /// Admits people to pools. Redis decides in one round trip, and a refusal needs no database. An
 /// admission or a lot is returned only after PostgreSQL has stored it.
 ///
-/// Every method throws Spring's `DataAccessException` if Redis does not answer, and
-/// [com.winemall.starter.database.commit.GroupCommit.Overloaded] if too many requests wait for a
-/// commit. An admission that was decided before the exception is stored by a `ReconcilerWorker`,
-/// and a repeated request returns it.
+/// Every method throws, or fails its futures with, Spring's `DataAccessException` if Redis does not
+/// answer, and [com.winemall.starter.database.commit.GroupCommit.Overloaded] if too many requests
+/// wait for a commit. An admission that was decided before the exception is stored by a
+/// `ReconcilerWorker`, and a repeated request returns it.
 public class AdmissionService {
 
     private static final String IN_LOTTERY = "IN_LOTTERY";

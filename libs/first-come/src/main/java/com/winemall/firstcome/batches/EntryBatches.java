@@ -44,8 +44,8 @@ public class EntryBatches {
 
     private static final Logger log = LoggerFactory.getLogger(EntryBatches.class);
 
-    /// The [RushDetector] lasts this long after the last batch of a crowd, which is enough for the
-    /// sagas of the winners to end.
+    /// The [rush][RushDetector] lasts this long after the last batch of a crowd, which is enough
+    /// for the sagas of the winners to end.
     private static final Duration WINNERS_SAGAS = Duration.ofSeconds(5);
 
     private final Watermarks watermarks;

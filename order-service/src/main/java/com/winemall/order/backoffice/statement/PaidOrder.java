@@ -129,7 +129,7 @@ record PaidOrder(
                 .toList();
     }
 
-    /// The money of a `Reduction`, whose fields have the same names.
+    /// The money of an `Adjustment`, whose fields have the same names.
     record Adjusted(Bill before, Bill after, long amount) {}
 
     /// Where the order goes, and the VAT of that place. The fields are those of a [Booking].

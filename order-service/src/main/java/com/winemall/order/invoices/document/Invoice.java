@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// those of its booking with the opposite sign. Dates are in the shop's time zone.
 ///
 /// @param corrects the invoice that a credit note corrects, or that a new invoice replaces; null if
-///   there is none, as for the refund of an order that was paid before invoices were turned on
+///   there is none
 /// @param orderNumber as customers know it: `7F50 D1A6`
 /// @param closingText the merchant's own text, in the language of the document; it may have several
 ///   lines

@@ -38,7 +38,7 @@ public record RefundView(
     static RefundView withoutMoney(Adjustment adjustment) {
         if (adjustment.amount() != 0) {
             throw new IllegalStateException(
-                    "reduction " + adjustment.id() + " has an amount, but no refund");
+                    "adjustment " + adjustment.id() + " has an amount, but no refund");
         }
         return new RefundView(
                 adjustment.id().value(),

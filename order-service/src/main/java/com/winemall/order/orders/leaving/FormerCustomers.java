@@ -67,7 +67,7 @@ class FormerCustomers {
 
     private final JdbcClient jdbc;
     private final OrderBatches batches;
-    private final AccountDeletions departures;
+    private final AccountDeletions deletions;
     private final FormerContacts contacts;
     private final RaisedLimits limits;
     private final PersonalDataEraser eraser;
@@ -77,7 +77,7 @@ class FormerCustomers {
     FormerCustomers(
             JdbcClient jdbc,
             OrderBatches batches,
-            AccountDeletions departures,
+            AccountDeletions deletions,
             FormerContacts contacts,
             RaisedLimits limits,
             PersonalDataEraser eraser,
@@ -85,7 +85,7 @@ class FormerCustomers {
             Clock clock) {
         this.jdbc = jdbc;
         this.batches = batches;
-        this.departures = departures;
+        this.deletions = deletions;
         this.contacts = contacts;
         this.limits = limits;
         this.eraser = eraser;
@@ -99,7 +99,7 @@ class FormerCustomers {
         cancel(
                 jdbc.sql(OPEN_ORDERS + "and customer_id = any(:customers::uuid[])")
                         .param("customers", texts(customers, id -> id)));
-        departures.add(customers);
+        deletions.add(customers);
         contacts.deleteSettled();
         limits.remove(left.stream().map(CustomerLeft::customerId).toList());
         eraser.erase(left.stream().map(CustomerLeft::customerId).toList());

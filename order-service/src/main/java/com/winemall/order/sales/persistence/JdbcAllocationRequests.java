@@ -21,7 +21,7 @@ import org.springframework.jdbc.core.SimplePropertyRowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
-/// The table `request`.
+/// The table `wish`.
 @Repository
 class JdbcAllocationRequests implements AllocationRequests {
 

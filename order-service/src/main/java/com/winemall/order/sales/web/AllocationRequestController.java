@@ -106,7 +106,7 @@ class AllocationRequestController {
     }
 
     @Operation(
-            summary = "Request for more bottles",
+            summary = "Request more bottles",
             description =
                     """
                     In a release, the customer needs an order of the event, and gets

@@ -31,12 +31,12 @@ import org.springframework.web.bind.annotation.RestController;
 class ExclusionController {
 
     private final KnownSales known;
-    private final BallotActions requests;
+    private final BallotActions actions;
     private final EnterBallotHandler entries;
 
-    ExclusionController(KnownSales known, BallotActions requests, EnterBallotHandler entries) {
+    ExclusionController(KnownSales known, BallotActions actions, EnterBallotHandler entries) {
         this.known = known;
-        this.requests = requests;
+        this.actions = actions;
         this.entries = entries;
     }
 
@@ -65,12 +65,12 @@ class ExclusionController {
             @PathVariable UUID customerId,
             @Valid @RequestBody(required = false) @Nullable NewExclusion body) {
         var ballot = known.get(id);
-        var entry = requests.stored(ballot, new CustomerId(customerId));
+        var entry = actions.stored(ballot, new CustomerId(customerId));
         if (body == null) {
             throw ProblemException.invalid("reason", "must not be blank");
         }
         entries.exclude(ballot.id(), entry.customerId(), body.reason().strip(), caller.name())
-                .ifPresent(why -> requests.refuse(ballot, why));
+                .ifPresent(why -> actions.refuse(ballot, why));
     }
 
     @Operation(
@@ -88,9 +88,9 @@ class ExclusionController {
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void readmit(@PathVariable UUID id, @PathVariable UUID customerId) {
         var ballot = known.get(id);
-        var entry = requests.stored(ballot, new CustomerId(customerId));
+        var entry = actions.stored(ballot, new CustomerId(customerId));
         entries.readmit(ballot.id(), entry.customerId())
-                .ifPresent(why -> requests.refuse(ballot, why));
+                .ifPresent(why -> actions.refuse(ballot, why));
     }
 
     /// @param reason is mailed to the entry's customer, and is not published

@@ -91,8 +91,8 @@ public class DataLosses {
     /// Returns whether a data loss is open, for a consumer that gives out what exists only once.
     /// Call it first in the transaction of the poll; it costs one statement.
     ///
-    /// Unlike [#open], it is exact in the first transaction after a failover. It also heartbeats
-    /// this transaction, so that its loss is noticed even if nothing else was lost.
+    /// Unlike [#open], it is exact in the first transaction after a failover. It also writes a
+    /// heartbeat in this transaction, so that its loss is noticed even if nothing else was lost.
     ///
     /// @throws TransientDataAccessResourceException until the database has been compared with the
     ///   heartbeat in Kafka; the poll is then delivered again

@@ -56,13 +56,13 @@ final class OutboxSender extends Worker {
         rows.forEach(committed::offer);
     }
 
-    /// Takes committed rows that wait for the end of a [RushDetector]. If the queue is full, a row
-    /// waits until its lease expires.
+    /// Takes committed rows that wait for the end of a [rush][RushDetector]. If the queue is full,
+    /// a row waits until its lease expires.
     void hold(List<Long> rowIds) {
         rowIds.forEach(held::offer);
     }
 
-    /// Sends rows whose lease has expired, after a crash, an outage or a [RushDetector].
+    /// Sends rows whose lease has expired, after a crash, an outage or a [rush][RushDetector].
     ///
     /// @return how many rows were sent
     int sweep() {

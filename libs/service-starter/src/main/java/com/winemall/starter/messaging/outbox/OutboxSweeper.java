@@ -8,8 +8,8 @@ import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Sends messages that a crash, an outage or a [RushDetector] left in the outbox, and measures how
-/// many wait.
+/// Sends messages that a crash, an outage or a [rush][RushDetector] left in the outbox, and
+/// measures how many wait.
 class OutboxSweeper implements PollingJob {
 
     private static final Logger log = LoggerFactory.getLogger(OutboxSweeper.class);
