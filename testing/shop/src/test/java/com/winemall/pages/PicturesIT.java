@@ -293,15 +293,20 @@ class PicturesIT extends ConsoleTest {
             picture.addFrame(Duration.ofMillis(700));
             for (int won = 6; won <= crowd.size(); won += 6) {
                 Shopper.atOnce(crowd.subList(won - 6, won), it -> it.enter(release).expect(201));
-                assertThat(page.locator("main"))
-                        .containsText(Pattern.compile("(?<!\\d)" + (36 - won) + "\\s*left"));
+                assertBottlesLeft(36 - won);
                 picture.addFrame(Duration.ofMillis(300));
             }
             button("Order one bottle").click();
             assertThat(heading("You came 31st")).isVisible();
+            assertBottlesLeft(5);
             page.waitForLoadState(LoadState.NETWORKIDLE);
             picture.addFrame(Duration.ofSeconds(3));
         }
+    }
+
+    private void assertBottlesLeft(int bottles) {
+        assertThat(page.locator("main"))
+                .containsText(Pattern.compile("(?<!\\d)" + bottles + "\\s*left"));
     }
 
     private Wine sample(String words) {
