@@ -25,6 +25,7 @@ jobs:
           - simulations
           - mutations
           - invoices
+          - commands
           - dependencies
     runs-on: ubuntu-24.04
     timeout-minutes: 120

@@ -41,6 +41,16 @@ class DocumentsTest {
     }
 
     @Test
+    void only_the_table_of_the_promises_says_what_has_not_been_tried() {
+        var excuse = "((?:was|were|has|have) not (?:yet )?(?:been )?(?:run|tried)\\b.{0,40})";
+
+        assertThat(sources("md"))
+                .filteredOn(it -> !it.startsWith(DECISIONS) && !it.endsWith("docs/promises.md"))
+                .flatMap(it -> find(excuse, read(it).replaceAll("\\[[^]]*]\\([^)]*\\)", "")))
+                .isEmpty();
+    }
+
+    @Test
     void each_decision_is_in_the_index() {
         var listed = find("]\\((\\d{4}-[^)]+)\\)", read(DECISIONS.resolve("README.md")));
 
@@ -76,6 +86,20 @@ class DocumentsTest {
         assertThat(named.stream().map(DocumentsTest::withoutNames))
                 .isNotEmpty()
                 .isSubsetOf(described);
+    }
+
+    @Test
+    void the_paths_that_the_runbook_calls_are_described() {
+        var runbook = read(PROJECT.resolve("docs/runbook.md")).replaceAll("<[a-z ]+>", "{id}");
+
+        var called = find("\\b(?:ask|post) '?(/api/[^`'?\\s]*)", runbook);
+
+        assertThat(called.stream().map(DocumentsTest::withoutNames))
+                .isNotEmpty()
+                .isSubsetOf(
+                        openApi().get("paths").keySet().stream()
+                                .map(DocumentsTest::withoutNames)
+                                .toList());
     }
 
     @Test

@@ -22,7 +22,8 @@ class PromisesTest {
                     .collect(groupingBy(file -> file.getFileName().toString()));
 
     static List<String> promises() {
-        return find("(?m)^\\| (?!Promise \\|)(.+) \\|$", read("docs/promises.md"));
+        var beforeFirstSection = read("docs/promises.md").split("\n## ", 2)[0];
+        return find("(?m)^\\| (?!Promise \\|)(.+) \\|$", beforeFirstSection);
     }
 
     @ParameterizedTest

@@ -65,26 +65,49 @@ class DocumentedCommandsIT {
         assertThat(stock.body().get("onHand").asInt()).isEqualTo(3);
     }
 
-    /// The commands follow no script, so the order may be in the wrong state for one of them. The
-    /// other ids are unknown, and only the form of those commands is checked.
     @ParameterizedTest
-    @MethodSource("callsOfTheRunbook")
-    void the_shop_understands_a_call_of_the_runbook(String call) throws IOException {
-        var command =
-                call.replace("<service>", "order-service")
-                        .replace("<order id>", call.contains("<order id>") ? newOrder() : "")
-                        .replaceAll("<[a-z ]*id>", UUID.randomUUID().toString());
+    @MethodSource("callsWithoutAnId")
+    void the_shop_answers_a_call_of_the_runbook(String call) throws IOException {
+        assertThat(statusesOf(call)).allMatch(it -> it.matches("20."));
+    }
 
+    /// The commands follow no script, so the order may be in the wrong state for one of them.
+    @ParameterizedTest
+    @MethodSource("callsAboutAnOrder")
+    void the_shop_understands_a_call_about_an_order(String call) throws IOException {
+        assertThat(statusesOf(call.replace("<order id>", newOrder())))
+                .allMatch(it -> it.matches("20.|409"));
+    }
+
+    /// A misspelt path would get 404, too, so `DocumentsTest` checks the paths.
+    @ParameterizedTest
+    @MethodSource("callsWithAnotherId")
+    void the_shop_accepts_the_form_of_a_call_about_an_unknown_id(String call) throws IOException {
+        assertThat(statusesOf(call.replaceAll("<[a-z ]*id>", UUID.randomUUID().toString())))
+                .containsOnly("404");
+    }
+
+    static Stream<String> callsWithoutAnId() throws IOException {
+        return callsOfTheRunbook().filter(it -> !it.contains("id>"));
+    }
+
+    static Stream<String> callsAboutAnOrder() throws IOException {
+        return callsOfTheRunbook().filter(it -> it.contains("<order id>"));
+    }
+
+    static Stream<String> callsWithAnotherId() throws IOException {
+        return callsOfTheRunbook().filter(it -> it.contains("id>") && !it.contains("<order id>"));
+    }
+
+    private List<String> statusesOf(String call) throws IOException {
+        var command = call.replace("<service>", "order-service");
         var output = bash(blocks("runbook.md", "sh").getFirst() + CURL_WITH_STATUS + command);
-
-        var expected =
-                call.contains("<order id>") ? "20.|409" : call.contains("id>") ? "404" : "20.";
-        assertThat(find("HTTP (\\d+)", output)).as(output).allMatch(it -> it.matches(expected));
         assertThat(output).contains("HTTP");
+        return find("HTTP (\\d+)", output);
     }
 
     /// Leaves out the definitions of `ask` and `post`, and pipelines, which hide their answers.
-    static Stream<String> callsOfTheRunbook() throws IOException {
+    private static Stream<String> callsOfTheRunbook() throws IOException {
         var runbook = Files.readString(DOCS.resolve("runbook.md"));
         return Stream.concat(
                         blocks("runbook.md", "sh").stream().flatMap(String::lines),
