@@ -1,5 +1,8 @@
 package com.winemall.wholeshop;
 
+import static com.winemall.wholeshop.Documents.blocks;
+import static com.winemall.wholeshop.Documents.find;
+import static com.winemall.wholeshop.Documents.inlineCode;
 import static com.winemall.wholeshop.OpenMall.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -12,7 +15,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,8 +27,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("nightly")
 @Tag(OpenMall.ONE_PROCESS)
 class DocumentedCommandsIT {
-
-    private static final Path DOCS = Path.of("../../docs");
 
     /// Makes each call of curl print its status after its answer.
     private static final String CURL_WITH_STATUS =
@@ -108,10 +108,9 @@ class DocumentedCommandsIT {
 
     /// Leaves out the definitions of `ask` and `post`, and pipelines, which hide their answers.
     private static Stream<String> callsOfTheRunbook() throws IOException {
-        var runbook = Files.readString(DOCS.resolve("runbook.md"));
         return Stream.concat(
                         blocks("runbook.md", "sh").stream().flatMap(String::lines),
-                        find("`([^`\n]+)`", runbook.replaceAll("(?s)```.*?```", "")).stream())
+                        inlineCode("runbook.md").stream())
                 .filter(line -> line.matches("(ask|post|curl) [^|]+"))
                 .distinct();
     }
@@ -140,13 +139,5 @@ class DocumentedCommandsIT {
 
     private String bash(String script) throws IOException {
         return InstalledProgram.named("bash").run("-ec", "cd '" + directory + "'\n" + script);
-    }
-
-    private static List<String> blocks(String document, String language) throws IOException {
-        return find("(?s)```" + language + "\n(.*?)```", Files.readString(DOCS.resolve(document)));
-    }
-
-    private static List<String> find(String pattern, String text) {
-        return Pattern.compile(pattern).matcher(text).results().map(it -> it.group(1)).toList();
     }
 }

@@ -62,11 +62,7 @@ final class ComposedMall {
     /// Skips the test without `-Pcontainers`, without a container engine, or if an image is
     /// missing.
     static ComposedMall prepare(Duration paymentWindow) {
-        assumeTrue(
-                "containers".equals(System.getProperty("winemall.test.backends")),
-                "containers were not asked for; -Pcontainers does");
-        assumeTrue(answers("docker", "version"), "no Docker engine answers");
-        assumeTrue(answers("docker", "compose", "version"), "docker has no compose");
+        assumeEngine();
         var directory = project().resolve("deploy/compose");
         var secrets = project().resolve("testing/whole-shop/target/composed-mall.env");
         try {
@@ -95,6 +91,15 @@ final class ComposedMall {
         }
         mall.downWithVolumes();
         return mall;
+    }
+
+    /// Skips the test without `-Pcontainers`, or without a container engine.
+    static void assumeEngine() {
+        assumeTrue(
+                "containers".equals(System.getProperty("winemall.test.backends")),
+                "containers were not asked for; -Pcontainers does");
+        assumeTrue(answers("docker", "version"), "no Docker engine answers");
+        assumeTrue(answers("docker", "compose", "version"), "docker has no compose");
     }
 
     /// Starts the containers of this file with the existing volumes, and removes all others.

@@ -1,0 +1,35 @@
+package com.winemall.wholeshop;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/// Reads the commands of the project's documents, which are named by their path from `docs`.
+public final class Documents {
+
+    private static final Path DOCS = Path.of("../../docs");
+
+    private Documents() {}
+
+    /// Returns the fenced blocks in this language.
+    public static List<String> blocks(String document, String language) throws IOException {
+        var blocks = find("(?s)```" + language + "\n(.*?)```", read(document));
+        return blocks.stream().map(String::stripIndent).toList();
+    }
+
+    /// Returns the code that stands within sentences and tables.
+    public static List<String> inlineCode(String document) throws IOException {
+        return find("`([^`\n]+)`", read(document).replaceAll("(?s)```.*?```", ""));
+    }
+
+    /// Returns the first group of each match.
+    public static List<String> find(String pattern, String text) {
+        return Pattern.compile(pattern).matcher(text).results().map(it -> it.group(1)).toList();
+    }
+
+    private static String read(String document) throws IOException {
+        return Files.readString(DOCS.resolve(document));
+    }
+}

@@ -1,0 +1,165 @@
+package com.winemall.wholeshop.compose;
+
+import static org.awaitility.Awaitility.await;
+
+import com.winemall.local.client.MallClient;
+import com.winemall.local.client.MallClient.Answer;
+import com.winemall.local.client.Offers;
+import java.math.BigInteger;
+import java.nio.ByteBuffer;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Predicate;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+import tools.jackson.databind.JsonNode;
+
+/// The first administrator of a shop that has no simulators, and so demands a second factor.
+final class Merchant {
+
+    private static final String BASE_32 = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
+    private static final int SECRET_BYTES = 20;
+
+    private final MallClient shop;
+    private final String email;
+    private final String password;
+    private final Iterator<JsonNode> recoveryCodes;
+    private String token;
+
+    /// Logs in for the first time, and sets up the second factor.
+    Merchant(MallClient shop, String email, String password) throws GeneralSecurityException {
+        this.shop = shop.patient();
+        this.email = email;
+        this.password = password;
+        this.token = this.shop.login(email, password);
+        var path = "/api/users/me/second-factor";
+        var secret = post(path, Map.of("password", password)).expect(201).body().get("secret");
+        var confirmed = post(path + "/confirmation", Map.of("code", totp(secret.asString())));
+        this.recoveryCodes = confirmed.expect(200).body().get("recoveryCodes").iterator();
+        logIn();
+    }
+
+    /// Uses a recovery code, because the app's next code would take half a minute.
+    void logIn() {
+        var login = Map.of("email", email, "password", password, "code", recoveryCodes.next());
+        var answer = shop.post("/api/auth/login", null, login).expect(200);
+        token = answer.body().get("accessToken").asString();
+    }
+
+    String token() {
+        return token;
+    }
+
+    /// Enters the seller, and offers payment by transfer, which needs no provider.
+    void setUpShop() {
+        save(
+                "merchant",
+                Map.of(
+                        "name", "Installed Wines",
+                        "representative", "Jane Roe",
+                        "address", "1 Sejong-daero, Jung-gu, Seoul",
+                        "phone", "02-0000-0000",
+                        "email", email,
+                        "businessNumber", "000-00-00000",
+                        "mailOrderNumber", "2026-Seoul-0000"));
+        save(
+                "ways-to-pay",
+                Map.of(
+                        "offered",
+                        List.of(Map.of("way", "TRANSFER")),
+                        "account",
+                        Map.of("bank", "Bank", "number", "000-000", "holder", "Roe"),
+                        "atPickupWithin",
+                        "P3D",
+                        "transferWithin",
+                        "P3D"));
+    }
+
+    void save(String section, Map<String, ?> value) {
+        var version = get("/api/settings").expect(200).body().at("/settings/version");
+        var edit = Map.of("basedOn", version.asLong(0), "value", value);
+        shop.put("/api/settings/" + section, token, edit).expect(200);
+    }
+
+    String addWine(int bottles) {
+        return new Offers(shop, token).wine("Installed", bottles);
+    }
+
+    /// Orders a bottle, and records its transfer. Staff can do so before the shop has opened.
+    ///
+    /// @return the path of the paid order
+    String buy(String wine) {
+        var address =
+                Map.of(
+                        "recipient", "홍길동",
+                        "phone", "010-0000-0000",
+                        "postalCode", "04524",
+                        "line1", "서울 중구 세종대로 110");
+        var order =
+                Map.of(
+                        "lines", List.of(Map.of("productId", wine, "quantity", 1)),
+                        "fulfilment", Map.of("type", "DELIVERY", "address", address),
+                        "confirmedAge", 19);
+        var path =
+                "/api/orders/" + post("/api/orders", order).expect(202).body().get("id").asString();
+        awaitStatus(path, "NOTPAYED");
+        var chosen = shop.put(path + "/way-to-pay", token, Map.of("way", "TRANSFER")).expect(200);
+        var money =
+                Map.of(
+                        "id",
+                        UUID.randomUUID(),
+                        "kind",
+                        "RECEIVED",
+                        "means",
+                        "TRANSFER",
+                        "amount",
+                        chosen.body().get("total"));
+        post(path + "/money-entries", money).expect(200);
+        awaitStatus(path, "PREPARING");
+        return path;
+    }
+
+    void awaitStatus(String order, String status) {
+        awaitAnswer(order, it -> it.path("status").asString("").equals(status));
+    }
+
+    void awaitStock(String wine, int onHand) {
+        awaitAnswer(
+                "/api/products/" + wine + "/stock", it -> it.path("onHand").asInt(-1) == onHand);
+    }
+
+    JsonNode awaitAnswer(String path, Predicate<JsonNode> condition) {
+        return await(path)
+                .atMost(Duration.ofMinutes(3))
+                .pollInterval(Duration.ofSeconds(1))
+                .until(() -> get(path).body(), condition);
+    }
+
+    Answer get(String path) {
+        return shop.get(path, token);
+    }
+
+    private Answer post(String path, Object body) {
+        return shop.post(path, token, body);
+    }
+
+    /// Computes the code that an authenticator app shows now (RFC 6238).
+    private static String totp(String secret) throws GeneralSecurityException {
+        // The leading 1 keeps the zeros with which a secret may begin.
+        var number = BigInteger.ONE;
+        for (char digit : secret.toCharArray()) {
+            number = number.shiftLeft(5).add(BigInteger.valueOf(BASE_32.indexOf(digit)));
+        }
+        var mac = Mac.getInstance("HmacSHA1");
+        mac.init(new SecretKeySpec(number.toByteArray(), 1, SECRET_BYTES, "HmacSHA1"));
+        long step = Instant.now().getEpochSecond() / 30;
+        var hash = mac.doFinal(ByteBuffer.allocate(Long.BYTES).putLong(step).array());
+        int code = ByteBuffer.wrap(hash).getInt(hash[hash.length - 1] & 0xf) & Integer.MAX_VALUE;
+        return "%06d".formatted(code % 1_000_000);
+    }
+}
