@@ -26,6 +26,7 @@ jobs:
           - mutations
           - invoices
           - commands
+          - containers
           - dependencies
     runs-on: ubuntu-24.04
     timeout-minutes: 120
@@ -33,7 +34,7 @@ jobs:
       - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
         with:
           persist-credentials: false
-          # The part "update" builds the previous release from the history.
+          # The parts "update" and "containers" build the previous release from the history.
           fetch-depth: 0
       - uses: actions/setup-java@c5195efecf7bdfc987ee8bae7a71cb8b11521c00 # v4.7.1
         with:
