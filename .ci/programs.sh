@@ -23,6 +23,7 @@ provide() {
     compose) docker compose version 2>/dev/null || has docker-compose || from_conda docker-compose docker-compose ;;
     etcd) has etcd || from_conda etcd etcd ;;
     helm) [[ $(helm version --short 2>/dev/null) == v4.* ]] || from_conda kubernetes-helm=4 helm ;;
+    jq) has jq || install_packages jq ;;
     korean-font) [ -n "$(fc-list :lang=ko 2>/dev/null)" ] || install_packages fontconfig fonts-noto-cjk ;;
     kube-apiserver) has kube-apiserver || from_conda kubernetes-server=1.34 kube-apiserver ;;
     kubectl) has kubectl || from_conda kubernetes-client=1.34 kubectl ;;

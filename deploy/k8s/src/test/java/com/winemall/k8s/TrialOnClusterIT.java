@@ -1,0 +1,176 @@
+package com.winemall.k8s;
+
+import static com.winemall.k8s.Terminal.block;
+import static com.winemall.k8s.Terminal.line;
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Runs the README's commands for a trial and for upgrades. The nodes need the images of the
+/// previous release and of this version. `.ci/full cluster` runs it.
+@Tag("by-name")
+class TrialOnClusterIT {
+
+    private static final Path PREVIOUS = Project.ROOT.resolve("target/previous-release");
+    private static final String MIGRATIONS = " --selector app.kubernetes.io/component=migration";
+    private static final String CUSTOMER =
+            Project.K8S.resolve("src/test/resources/cluster/customer").toString();
+
+    /// With an image of their own, the simulators take payments during the upgrade.
+    private static final String VALUES =
+            """
+            cat >shop.yaml <<YAML
+            trial: true
+            trialImages: {simulators: "ghcr.io/winemall/simulators:%s"}
+            YAML
+            """;
+
+    @TempDir private Path directory;
+
+    private Terminal terminal;
+
+    @Test
+    void the_previous_release_is_upgraded_and_rolled_back_while_it_sells() throws IOException {
+        assumeTrue(Files.exists(PREVIOUS), "Run testing/release/build-previous first");
+        var previous = version(PREVIOUS);
+        var present = version(Project.ROOT);
+        var upgrade = line("in-turns helm upgrade").replaceAll("tag=\\S+", "tag=" + present);
+        terminal = new Terminal(directory);
+        try (var _ = terminal) {
+            terminal.createNamespace("winemall", block("kubectl create namespace"));
+            terminal.checkOut(PREVIOUS);
+            terminal.run(block("--set trial=true") + block("wines.json"));
+            assertThat(servicesOf(previous)).containsExactlyInAnyOrderElementsOf(orderOfUpdates());
+            var wines = terminal.run("jq length tools/local-mall/src/main/resources/wines.json");
+            startCustomer(previous);
+
+            terminal.checkOut(Project.ROOT);
+            terminal.run(VALUES.formatted(previous) + upgrade);
+            assertThat(servicesOf(present)).isEqualTo(orderOfUpdates());
+            assertShopSells(wines);
+
+            var jobs = "kubectl get job --output 'jsonpath={.items[*].metadata.uid}'" + MIGRATIONS;
+            var firstJobs = terminal.run(jobs).split(" ");
+            terminal.run(block("kubectl delete job") + upgrade);
+            assertThat(terminal.run(jobs).split(" "))
+                    .hasSameSizeAs(firstJobs)
+                    .doesNotContain(firstJobs);
+
+            terminal.run(line("in-turns helm rollback"));
+            assertThat(servicesOf(previous)).isEqualTo(orderOfUpdates().reversed());
+            assertShopSells(wines);
+
+            var orders = stopCustomer();
+            eventually().untilAsserted(() -> assertThat(paidOrders()).isEqualTo(orders));
+            assertAuditHolds();
+
+            terminal.run(block("helm uninstall"));
+            var remains = "kubectl get pvc,secret,deployment,statefulset,job --output name";
+            eventually().untilAsserted(() -> assertThat(terminal.run(remains)).isEmpty());
+        }
+    }
+
+    private void assertShopSells(String wines) throws IOException {
+        terminal.run("helm test winemall --logs");
+        awaitAnotherOrder();
+        assertThat(ask("/api/products", ".page.totalElements")).isEqualTo(wines);
+        assertThat(ask("/api/dead-letters", ".content + .unavailable")).isEqualTo("[]");
+        assertAuditHolds();
+    }
+
+    private void assertAuditHolds() throws IOException {
+        var verdicts = "[.. | .holds? | booleans] | unique";
+        assertThat(ask("/api/audit", verdicts)).isEqualTo("[true]");
+    }
+
+    private int paidOrders() throws IOException {
+        return Integer.parseInt(
+                ask("/api/orders?scope=all&status=PREPARING", ".page.totalElements"));
+    }
+
+    /// Logs in with the README's commands, and applies a filter of jq to the answer.
+    private String ask(String path, String filter) throws IOException {
+        var samples = block("wines.json");
+        terminal.run(
+                line("port-forward service/gateway")
+                        + line("password=$(kubectl")
+                        + samples.substring(0, samples.indexOf("jq -c"))
+                        + """
+                        curl -fsS -H "Authorization: Bearer $token" 'localhost:8080%s' >answer.json
+                        """
+                                .formatted(path));
+        return terminal.run("jq -c '%s' answer.json".formatted(filter));
+    }
+
+    /// Returns the services that have a pod of this version, in the order of their start.
+    private List<String> servicesOf(String version) throws IOException {
+        return terminal.run(
+                        """
+                        kubectl get pods --selector app.kubernetes.io/component=service --no-headers \
+                          --sort-by .metadata.creationTimestamp --output 'custom-columns=:spec.containers[0].image'
+                        """)
+                .lines()
+                .filter(image -> image.endsWith(":" + version))
+                .map(image -> image.replaceAll(".*/|:.*", ""))
+                .toList();
+    }
+
+    private void startCustomer(String version) throws IOException {
+        terminal.run(
+                """
+                kubectl create configmap customer --from-file 'customer.sh=%1$s.sh'
+                sed s/VERSION/%2$s/ '%1$s.yaml' | kubectl create -f -
+                kubectl wait pod/customer --for condition=Ready --timeout 2m
+                """
+                        .formatted(CUSTOMER, version));
+        awaitAnotherOrder();
+    }
+
+    private void awaitAnotherOrder() throws IOException {
+        var before = customersOrders();
+        eventually().until(() -> customersOrders() > before);
+    }
+
+    /// Returns the number of paid orders.
+    private int stopCustomer() throws IOException {
+        terminal.run(
+                """
+                kubectl exec customer -- touch /tmp/stop
+                kubectl wait pod/customer --for 'jsonpath={.status.phase}=Succeeded' --timeout 2m
+                kubectl logs customer --tail 1
+                """);
+        return customersOrders();
+    }
+
+    /// Fails if a request of the customer has failed.
+    private int customersOrders() throws IOException {
+        terminal.run("kubectl logs customer >customer.log");
+        var lines = Files.readAllLines(directory.resolve("customer.log"));
+        assertThat(lines).filteredOn(it -> !it.matches("paid .*|\\d+ requests")).isEmpty();
+        return (int) lines.stream().filter(it -> it.startsWith("paid ")).count();
+    }
+
+    private static ConditionFactory eventually() {
+        return await().pollInSameThread().pollInterval(ofSeconds(2)).atMost(ofMinutes(3));
+    }
+
+    private static List<String> orderOfUpdates() {
+        var lines = Shop.read(Project.ROOT.resolve("deploy/order-of-updates.txt")).lines();
+        return lines.filter(it -> it.matches("[a-z-]+")).toList();
+    }
+
+    private static String version(Path root) {
+        return Programs.output(List.of(root.resolve("tools/version").toString())).strip();
+    }
+}
