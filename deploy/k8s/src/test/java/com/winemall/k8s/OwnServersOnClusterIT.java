@@ -15,6 +15,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("by-name")
 class OwnServersOnClusterIT {
 
+    private static final String OPERATIONS = "docs/operations.md";
+    private static final String RUNBOOK = "docs/runbook.md";
+    private static final String ADMINISTRATOR = "admin@example.com";
+
     private static final String START_SERVERS =
             """
             openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=ca -keyout ca.key -out ca.crt
@@ -86,6 +90,25 @@ class OwnServersOnClusterIT {
                     .isEqualTo("sk_test_1");
 
             terminal.run(line("create secret tls").replace("shop.", "server."));
+            operate(terminal);
         }
+    }
+
+    /// Runs the commands of the operators' guide and of the runbook that need no operator.
+    private static void operate(Terminal terminal) throws IOException {
+        var reset = block(RUNBOOK, "kubectl exec deploy/user-service").lines().findFirst();
+        assertThat(terminal.run(reset.orElseThrow().replace("ADDRESS", ADMINISTRATOR)))
+                .contains("/reset?token=");
+
+        terminal.run(withoutKeda(block(OPERATIONS, "--replicas=0")));
+        // The pods do not exist now, so a small node need not restart them.
+        terminal.run(block(OPERATIONS, "kubectl rollout restart"));
+        terminal.run(withoutKeda(block(OPERATIONS, "--reuse-values")));
+
+        assertThat(terminal.run(AWAIT_RESTART)).contains("ok: the gateway reaches order-service");
+    }
+
+    private static String withoutKeda(String commands) {
+        return commands.replaceAll("(?m)^.*(scaledobjects|--replicas=2).*\n", "");
     }
 }

@@ -41,8 +41,13 @@ final class Terminal implements AutoCloseable {
 
     /// Returns the one block of commands in the README that contains the text.
     static String block(String text) {
+        return block("deploy/k8s/README.md", text);
+    }
+
+    /// Like [#block(String)], in the document at this path from the project's root.
+    static String block(String document, String text) {
         var blocks =
-                BLOCK.matcher(Shop.read(Project.K8S.resolve("README.md")))
+                BLOCK.matcher(Shop.read(Project.ROOT.resolve(document)))
                         .results()
                         .map(it -> it.group(1))
                         .filter(it -> it.contains(text))

@@ -98,7 +98,8 @@ class InstallationIT {
     }
 
     @Test
-    void the_readme_starts_a_small_shop_from_the_cloned_code() throws Exception {
+    void a_small_shop_starts_from_the_cloned_code_and_changes_to_separate_services()
+            throws Exception {
         server.publishPresent();
         server.cloneRepository();
         server.useFreePorts();
@@ -109,7 +110,15 @@ class InstallationIT {
 
         assertShopRuns(versionOf(project()));
         var merchant = handOver();
-        merchant.awaitStock(merchant.addWine(BOTTLES), BOTTLES);
+        var wine = merchant.addWine(BOTTLES);
+        merchant.awaitStock(wine, BOTTLES);
+
+        server.run(commandWith("operations.md", "small.yaml down"));
+
+        merchant.awaitStock(wine, BOTTLES);
+        var reset = commandWith("runbook.md", "docker compose exec user-service");
+        assertThat(server.run(reset.replace("ADDRESS", server.setting("WINEMALL_ADMIN_EMAIL"))))
+                .contains("/reset?token=");
     }
 
     /// This needs the ports of the local mall, because the demo calls them.
@@ -195,6 +204,14 @@ class InstallationIT {
     private static String inline(String command) throws IOException {
         assertThat(inlineCode(GUIDE)).contains(command);
         return command;
+    }
+
+    private static String commandWith(String document, String text) throws IOException {
+        return blocks(document, "sh").stream()
+                .flatMap(String::lines)
+                .filter(line -> line.contains(text))
+                .findFirst()
+                .orElseThrow();
     }
 
     private static String withDomain(String commands) {
