@@ -183,7 +183,7 @@ function ToDecide({ events }: { events: SaleEvent[] | undefined }) {
     <Section title={words.toDecide} span={4}>
       <ul class="decisions">
         {items.map(([href, label]) => (
-          <li>
+          <li key={`${href} ${label}`}>
             <a href={href}>{label}</a>
           </li>
         ))}

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.FilePayload;
@@ -17,6 +18,7 @@ import com.winemall.shop.Order;
 import com.winemall.starter.web.pictures.QrCode;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -196,16 +198,31 @@ class OfflinePaymentPagesIT extends ShoppingTest {
     }
 
     @Test
+    void a_task_keeps_the_focus_when_another_one_appears_above_it() {
+        var order = unpaid("TRANSFER");
+        merchant.afterTest(() -> record(order, "RECEIVED", 450_000));
+        List<Route> refunds = new ArrayList<>();
+        page.route(url -> url.contains("/api/payments/refunds?state=DUE"), refunds::add);
+        openAs("SUPPORT", "/console");
+        task("transfers? to look for").focus();
+
+        changeAnswer(refunds.getLast(), due -> due.withObject("page").put("totalElements", 1));
+
+        assertThat(task("1 refund to pay out")).isVisible();
+        assertThat(task("transfers? to look for")).isFocused();
+    }
+
+    @Test
     void too_little_leaves_the_order_open_and_too_much_is_a_task_until_it_is_given_back() {
         var order = unpaid("TRANSFER");
         openAs("SUPPORT", "/console");
-        followTask("transfers? to look for");
+        task("transfers? to look for").click();
 
         confirm(enterInList(order, "400000"), "50,000 won too little");
         assertThat(page.getByText("still has 50,000 won to pay")).isVisible();
         confirm(enterInList(order, "60000"), "10,000 won too much");
         Console.menu(page, "Today").click();
-        followTask("orders? with money to give back");
+        task("orders? with money to give back").click();
         var form = openAction(order, "Record money given back");
         form.getByLabel("Bank transfer").check();
         submit(form);
@@ -276,7 +293,7 @@ class OfflinePaymentPagesIT extends ShoppingTest {
                                 .contains("DUE"));
         openAs("SUPPORT", "/console");
 
-        followTask("refunds? to pay out");
+        task("refunds? to pay out").click();
         var form = openAction(order, "Record the refund");
         form.getByLabel("How it was paid").fill("In cash");
         submit(form);
@@ -311,7 +328,7 @@ class OfflinePaymentPagesIT extends ShoppingTest {
 
         page.setViewportSize(1280, 800);
         open("/console");
-        followTask("from a bank statement");
+        task("from a bank statement").click();
         page.getByLabel("Lee Doyun").check();
         button("Record 2 transfers (850,000 won)").click();
         assertThat(page.getByText("2 transfers are recorded.")).isVisible();
@@ -404,10 +421,10 @@ class OfflinePaymentPagesIT extends ShoppingTest {
                 .setInputFiles(new FilePayload(name, "text/plain", statement.getBytes(UTF_8)));
     }
 
-    /// Follows a task of the console's first page, which also counts the orders of other tests.
-    private void followTask(String words) {
-        page.getByRole(AriaRole.LINK, new Page.GetByRoleOptions().setName(Pattern.compile(words)))
-                .click();
+    /// Finds a task on the console's first page, which also counts the orders of other tests.
+    private Locator task(String words) {
+        return page.getByRole(
+                AriaRole.LINK, new Page.GetByRoleOptions().setName(Pattern.compile(words)));
     }
 
     /// Opens the dialog of an action in the row of an order, and returns its form.
