@@ -31,6 +31,17 @@ public final class MallClient {
 
     private static final int PATIENT_ATTEMPTS = 60;
 
+    private static final Map<String, Object> DELIVERY =
+            Map.of(
+                    "type",
+                    "DELIVERY",
+                    "address",
+                    Map.of(
+                            "recipient", "Jane Roe",
+                            "phone", "010-0000-0000",
+                            "postalCode", "04524",
+                            "line1", "110 Sejong-daero, Jung-gu, Seoul"));
+
     private final int attemptsMax;
     private final URI gateway;
     private final HttpClient http;
@@ -138,6 +149,20 @@ public final class MallClient {
                 .asString();
     }
 
+    /// Pays an order by card. If the shop has no store, it gives an address for the delivery.
+    ///
+    /// @param card a token of the simulated payment provider, such as `tok_ok`
+    /// @return the answer to the payment, or to the address if the shop did not take that
+    public Answer pay(String orderPath, String token, String card) {
+        var payment = Map.of("method", "CARD", "token", card);
+        var answer = post(orderPath + "/payment", token, payment);
+        if (!answer.hasCode("FULFILMENT_MISSING")) {
+            return answer;
+        }
+        var addressed = put(orderPath + "/fulfilment", token, DELIVERY);
+        return addressed.status() == 200 ? post(orderPath + "/payment", token, payment) : addressed;
+    }
+
     private HttpRequest.Builder request(String path, @Nullable String token) {
         var request = HttpRequest.newBuilder(gateway.resolve(path)).timeout(TIMEOUT);
         if (token != null) {
@@ -176,7 +201,7 @@ public final class MallClient {
             return OptionalLong.empty();
         }
         // The gateway has given up on an earlier attempt, on which the service is still working.
-        if (answer.body().path("code").asString("").equals("REQUEST_IN_PROGRESS")) {
+        if (answer.hasCode("REQUEST_IN_PROGRESS")) {
             return OptionalLong.of(1);
         }
         return headers.firstValueAsLong("Retry-After");
@@ -201,6 +226,10 @@ public final class MallClient {
                 }
             }
             throw new UnexpectedAnswer(this);
+        }
+
+        private boolean hasCode(String problem) {
+            return body.path("code").asString("").equals(problem);
         }
 
         /// Reads the answer to `GET /api/audit`, and returns the rules that do not hold.

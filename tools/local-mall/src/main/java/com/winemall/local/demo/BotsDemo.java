@@ -334,15 +334,9 @@ public final class BotsDemo extends Demo {
                                                 .equals("NOTPAYED")));
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (var winner : winners) {
-                var card =
-                        Map.of(
-                                "method",
-                                "CARD",
-                                "token",
-                                "tok_ok_" + (bots.contains(winner) ? "script" : winner.id()));
-                threads.execute(() ->
-                        mall.post(
-                                release.orderOf(winner) + "/payment", winner.accessToken(), card));
+                var card = "tok_ok_" + (bots.contains(winner) ? "script" : winner.id());
+                threads.execute(
+                        () -> mall.pay(release.orderOf(winner), winner.accessToken(), card));
             }
         }
         await(

@@ -20,17 +20,6 @@ import tools.jackson.databind.JsonNode;
 /// Customers who act at the same moment, and the last order of each.
 final class Crowd {
 
-    private static final Map<String, Object> DELIVERY =
-            Map.of(
-                    "type",
-                    "DELIVERY",
-                    "address",
-                    Map.of(
-                            "recipient", "Jane Roe",
-                            "phone", "010-0000-0000",
-                            "postalCode", "04524",
-                            "line1", "110 Sejong-daero, Jung-gu, Seoul"));
-
     private final MallClient mall;
     private final List<Customer> customers;
     private final PrintWriter out;
@@ -127,19 +116,12 @@ final class Crowd {
     ///
     /// @return how many were not refused
     int payAtOnce() throws InterruptedException {
-        return atOnce("paid", this::pay);
-    }
-
-    /// A shop without a store asks for an address first.
-    private JsonNode pay(Customer customer) {
-        var order = path(customer);
-        var card = Map.of("method", "CARD", "token", "tok_ok");
-        var answer = mall.post(order + "/payment", customer.accessToken(), card);
-        if (answer.body().path("code").asString("").equals("FULFILMENT_MISSING")) {
-            mall.put(order + "/fulfilment", customer.accessToken(), DELIVERY).expect(200);
-            answer = mall.post(order + "/payment", customer.accessToken(), card);
-        }
-        return answer.expect(200, 202).body();
+        return atOnce(
+                "paid",
+                customer ->
+                        mall.pay(path(customer), customer.accessToken(), "tok_ok")
+                                .expect(200, 202)
+                                .body());
     }
 
     /// Reads the orders that are PENDING or PAYING again.

@@ -196,10 +196,7 @@ abstract class Demo {
                 () -> {
                     var answer = mall.get(path, customer.accessToken());
                     return statusOf(answer).equals("NOTPAYED")
-                            ? mall.post(
-                                    path + "/payment",
-                                    customer.accessToken(),
-                                    Map.of("method", "CARD", "token", "tok_ok"))
+                            ? mall.pay(path, customer.accessToken(), "tok_ok")
                             : answer;
                 },
                 answer ->

@@ -117,8 +117,7 @@ public final class PickupDemo extends Demo {
     private void pay(String order, String customer) throws InterruptedException {
         var path = "/api/orders/" + order;
         await("bottle reserved", () -> statusAt(path, customer).equals("NOTPAYED"));
-        mall.post(path + "/payment", customer, Map.of("method", "CARD", "token", "tok_ok"))
-                .expect(200, 202);
+        mall.pay(path, customer, "tok_ok").expect(200, 202);
         await("payment settled", () -> !statusAt(path, customer).equals("PAYING"));
         see("order paid by card", "PREPARING", statusAt(path, customer));
     }

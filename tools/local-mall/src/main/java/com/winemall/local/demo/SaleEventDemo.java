@@ -171,13 +171,12 @@ public final class SaleEventDemo extends Demo {
 
     /// After a 503 no money has moved: the customer tries again.
     private void pay(ClickResult result) {
-        var path = "/api/orders/" + result.received() + "/payment";
+        var path = "/api/orders/" + result.received();
         var token = result.customer().accessToken();
-        Map<String, Object> card = Map.of("method", "CARD", "token", "tok_ok");
-        var answer = mall.post(path, token, card);
+        var answer = mall.pay(path, token, "tok_ok");
         for (int tries = 1; tries < PAYMENT_TRIES_MAX && answer.status() == UNAVAILABLE; tries++) {
             LockSupport.parkNanos(BETWEEN_TRIES.toNanos());
-            answer = mall.post(path, token, card);
+            answer = mall.pay(path, token, "tok_ok");
         }
         if (answer.status() >= UNAVAILABLE) {
             out.println("  payment not accepted: status  " + answer.status());

@@ -116,11 +116,7 @@ final class Experiment {
 
     private PurchaseResult pay(String token, String order) {
         var card = faults.areCardsDeclined() ? "tok_declined" : "tok_ok";
-        var answer =
-                mall.post(
-                        "/api/orders/" + order + "/payment",
-                        token,
-                        Map.of("method", "CARD", "token", card));
+        var answer = mall.pay("/api/orders/" + order, token, card);
         if (answer.status() == 402) {
             return PurchaseResult.DECLINED;
         }
