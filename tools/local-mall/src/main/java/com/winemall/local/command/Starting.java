@@ -147,7 +147,10 @@ public final class Starting {
         return part.process().map(ProcessCost::of).map(ProcessCost::cpu).orElse(Duration.ZERO);
     }
 
-    private void launch(Part part) {
+    /// Starts a part without waiting until it is ready.
+    ///
+    /// @throws Failure if it cannot be started, or after [#cancel]
+    void launch(Part part) {
         starts.readLock().lock();
         try {
             if (canceled) {

@@ -90,17 +90,21 @@ public final class UpCommand implements Runnable {
         context.parts().makeStartCaches();
         sayWhereThingsAre(context, out, (System.nanoTime() - began) / 1e9);
         if (foreground) {
-            stay(context);
+            new Semaphore(0).acquireUninterruptibly();
         }
     }
 
     /// If no service starts, the other parts are stopped again. If only some services start, they
-    /// go on, and the failure lists the others.
-    private static void start(Context context, PrintWriter out) {
+    /// go on, and the failure lists the others. A mall in the foreground always ends with this
+    /// process.
+    private void start(Context context, PrintWriter out) {
         var parts = context.parts();
         var starting = new Starting(context.home(), out);
         var idle = parts.all().stream().filter(part -> !part.isRunning()).toList();
         Starting.refuseTakenPorts(idle);
+        if (foreground) {
+            stopOnExit(starting, parts);
+        }
         try {
             var foundation = starting.begin(parts.foundation());
             foundation.await(parts.beforeServices());
@@ -108,11 +112,22 @@ public final class UpCommand implements Runnable {
             foundation.await();
             services.await();
             addSamples(context, out);
-            parts.faultPanel().start();
+            starting.launch(parts.faultPanel());
         } catch (RuntimeException e) {
-            tidyUp(starting, parts, idle, out);
+            if (!foreground) {
+                tidyUp(starting, parts, idle, out);
+            }
             throw e;
         }
+    }
+
+    private static void stopOnExit(Starting starting, Parts parts) {
+        Runnable stop =
+                () -> {
+                    starting.cancel();
+                    Stopping.stopAll(parts);
+                };
+        Runtime.getRuntime().addShutdownHook(new Thread(stop, "stop"));
     }
 
     private static void tidyUp(
@@ -228,12 +243,5 @@ public final class UpCommand implements Runnable {
 
     private static String words(Duration duration) {
         return duration.toString().substring(2).toLowerCase(Locale.ROOT);
-    }
-
-    /// Waits for Ctrl-C. The process ends after the mall is stopped.
-    private static void stay(Context context) {
-        Runtime.getRuntime()
-                .addShutdownHook(new Thread(() -> Stopping.stopAll(context.parts()), "stop"));
-        new Semaphore(0).acquireUninterruptibly();
     }
 }
