@@ -7,6 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
@@ -100,10 +101,12 @@ class AuditSchedule {
         }
     }
 
+    /// A rule cannot be checked while a service restarts, which says nothing about the shop's data.
     private static void log(Check check) {
-        log.atError()
+        boolean isBroken = check.offenders() != null;
+        log.atLevel(isBroken ? Level.ERROR : Level.WARN)
                 .addKeyValue("rule", check.ruleId())
                 .addKeyValue("detail", check.detail())
-                .log("audit found a broken invariant");
+                .log(isBroken ? "audit found a broken invariant" : "audit could not check a rule");
     }
 }

@@ -4,6 +4,7 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.audit.AuditRule;
@@ -34,6 +35,9 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.mock.env.MockEnvironment;
@@ -151,6 +155,23 @@ class AuditScheduleIT {
                 .filteredOn(finding -> finding.subject().equals(wine))
                 .extracting(Finding::foundAt)
                 .containsExactly(clock.instant());
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void a_broken_rule_is_an_error_and_an_unchecked_one_a_warning(CapturedOutput output) {
+        var violation = new Violation(UUID.randomUUID(), "wrong");
+        services.says("products", Check.of(OF_PRODUCTS, List.of(violation)));
+        services.says("orders", Check.notRun(OF_ORDERS, "no answer"));
+
+        schedule(INTERVAL).runIfDue();
+
+        assertThat(output.getOut().lines().filter(line -> line.contains("a broken invariant")))
+                .singleElement(STRING)
+                .contains("ERROR", OF_PRODUCTS.name());
+        assertThat(output.getOut().lines().filter(line -> line.contains("could not check")))
+                .singleElement(STRING)
+                .contains("WARN", OF_ORDERS.name());
     }
 
     @Test
