@@ -179,11 +179,14 @@ function ToDecide({ events }: { events: SaleEvent[] | undefined }) {
   const isAway = [returns, shortages, differences, mails, allocations, webhooks].some(
     (it) => it.isAway,
   );
+  // A link keeps its target and its focus while other tasks appear and its own count changes.
+  const keyOf = (href: string, index: number) =>
+    `${href} ${items.slice(0, index).filter(([earlier]) => earlier === href).length}`;
   return (
     <Section title={words.toDecide} span={4}>
       <ul class="decisions">
-        {items.map(([href, label]) => (
-          <li key={`${href} ${label}`}>
+        {items.map(([href, label], index) => (
+          <li key={keyOf(href, index)}>
             <a href={href}>{label}</a>
           </li>
         ))}

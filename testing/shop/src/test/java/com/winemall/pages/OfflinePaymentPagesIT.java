@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -210,6 +211,25 @@ class OfflinePaymentPagesIT extends ShoppingTest {
 
         assertThat(task("1 refund to pay out")).isVisible();
         assertThat(task("transfers? to look for")).isFocused();
+    }
+
+    @Test
+    void a_task_keeps_the_focus_when_its_count_changes() {
+        var count = new AtomicInteger(1);
+        page.route(
+                url -> url.contains("/api/payments/refunds?state=DUE"),
+                route ->
+                        changeAnswer(
+                                route,
+                                due -> due.withObject("page").put("totalElements", count.get())));
+        page.clock().install();
+        openAs("SUPPORT", "/console");
+        task("1 refund to pay out").focus();
+
+        count.set(2);
+        page.clock().fastForward(60_000);
+
+        assertThat(task("2 refunds to pay out")).isFocused();
     }
 
     @Test
