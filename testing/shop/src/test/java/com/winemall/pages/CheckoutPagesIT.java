@@ -359,6 +359,24 @@ class CheckoutPagesIT extends ShoppingTest {
     }
 
     @Test
+    void an_order_that_costs_nothing_is_offered_no_box() {
+        var customer = logIn();
+        var first = unpaidOrder(customer, Map.of("fulfilment", HOME)).pay();
+        var code = giveCoupon(customer, 0);
+        open(addWine(7, Map.of("price", 40_000)));
+        checkOut();
+        var box = page.getByLabel("Add to order " + numberOf(first));
+        page.locator("#coupon").selectOption("");
+        box.check();
+
+        page.locator("#coupon").selectOption(code);
+
+        assertThat(box).hasCount(0);
+        orderAndPay("0 won");
+        assertThat(heading(PAID)).isVisible();
+    }
+
+    @Test
     void a_visitor_learns_nothing_that_is_for_members() {
         merchant.offerAllPaymentMethods();
         var order = unpaidOrder(shop.newShopper());
