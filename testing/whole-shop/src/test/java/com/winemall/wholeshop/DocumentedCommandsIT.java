@@ -1,6 +1,7 @@
 package com.winemall.wholeshop;
 
 import static com.winemall.wholeshop.Documents.blocks;
+import static com.winemall.wholeshop.Documents.commands;
 import static com.winemall.wholeshop.Documents.find;
 import static com.winemall.wholeshop.Documents.inlineCode;
 import static com.winemall.wholeshop.OpenMall.eventually;
@@ -108,9 +109,7 @@ class DocumentedCommandsIT {
 
     /// Leaves out the definitions of `ask` and `post`, and pipelines, which hide their answers.
     private static Stream<String> callsOfTheRunbook() throws IOException {
-        return Stream.concat(
-                        blocks("runbook.md", "sh").stream().flatMap(String::lines),
-                        inlineCode("runbook.md").stream())
+        return Stream.concat(commands("runbook.md"), inlineCode("runbook.md").stream())
                 .filter(line -> line.matches("(ask|post|curl) [^|]+"))
                 .distinct();
     }

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// Reads the commands of the project's documents, which are named by their path from `docs`.
 public final class Documents {
@@ -17,6 +18,16 @@ public final class Documents {
     public static List<String> blocks(String document, String language) throws IOException {
         var blocks = find("(?s)```" + language + "\n(.*?)```", read(document));
         return blocks.stream().map(String::stripIndent).toList();
+    }
+
+    /// Returns the lines of all blocks of shell commands.
+    static Stream<String> commands(String document) throws IOException {
+        return blocks(document, "sh").stream().flatMap(String::lines);
+    }
+
+    /// Returns the first line of shell commands that contains this text.
+    public static String commandWith(String document, String text) throws IOException {
+        return commands(document).filter(line -> line.contains(text)).findFirst().orElseThrow();
     }
 
     /// Returns the code that stands within sentences and tables.

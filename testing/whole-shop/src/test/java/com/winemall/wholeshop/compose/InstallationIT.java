@@ -1,6 +1,7 @@
 package com.winemall.wholeshop.compose;
 
 import static com.winemall.wholeshop.Documents.blocks;
+import static com.winemall.wholeshop.Documents.commandWith;
 import static com.winemall.wholeshop.Documents.find;
 import static com.winemall.wholeshop.Documents.inlineCode;
 import static com.winemall.wholeshop.compose.ComposedMall.project;
@@ -204,14 +205,6 @@ class InstallationIT {
     private static String inline(String command) throws IOException {
         assertThat(inlineCode(GUIDE)).contains(command);
         return command;
-    }
-
-    private static String commandWith(String document, String text) throws IOException {
-        return blocks(document, "sh").stream()
-                .flatMap(String::lines)
-                .filter(line -> line.contains(text))
-                .findFirst()
-                .orElseThrow();
     }
 
     private static String withDomain(String commands) {
