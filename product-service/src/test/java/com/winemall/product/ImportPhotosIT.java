@@ -161,6 +161,7 @@ class ImportPhotosIT {
                                         .toArray(String[]::new)));
 
         await().until(() -> widths("Merle").size() == 2);
+        await().until(() -> host.calls.stream().filter("/held/11.png"::equals).count() >= 2);
 
         assertThat(host.calls).filteredOn("/held/11.png"::equals).hasSize(2);
         host.release();

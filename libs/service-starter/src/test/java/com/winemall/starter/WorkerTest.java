@@ -59,7 +59,7 @@ class WorkerTest {
     }
 
     @Test
-    @Timeout(20)
+    @Timeout(value = 20, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void stopping_ends_the_wait_for_an_item_but_interrupts_no_work() {
         var queue = new LinkedBlockingQueue<String>();
         var worker =

@@ -276,13 +276,14 @@ class WebhooksIT {
 
     @Test
     void a_deleted_account_is_sent_once_and_only_to_its_subscribers() {
-        add("/", WebhookTopic.ORDERS);
+        var other = add("/", WebhookTopic.ORDERS);
         add("/", WebhookTopic.CUSTOMERS);
         var left = new CustomerLeft(new CustomerId(UUID.randomUUID()), 3, clock.instant());
 
         new CustomerWebhooks(deliveries).store(List.of(left, left));
         send();
 
+        assertThat(count(other, null)).isZero();
         assertThat(receiver.calls)
                 .map(Receiver.Call::body)
                 .singleElement()

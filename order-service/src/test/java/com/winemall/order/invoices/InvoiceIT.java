@@ -134,6 +134,7 @@ class InvoiceIT {
         assertThat(own.content()).startsWith("%PDF-");
         assertThat(own.header("Content-Disposition")).contains(number(1) + ".pdf");
         assertThat(shop.newStaff("ACCOUNTING").get(pdf).content()).isEqualTo(own.content());
+        assertThat(shop.newStaff("SUPPORT").get(pdf).content()).isEqualTo(own.content());
         var lookup = "/lookups/invoices/" + id + "/pdf";
         assertThat(shop.visitor.asService().get(lookup).content()).isEqualTo(own.content());
         shop.customer.get(lookup).expect(403);
@@ -404,7 +405,8 @@ class InvoiceIT {
 
         assertThat(newest.text("/content/0/number")).isEqualTo(number(2));
         assertThat(next.text("/content/0/number")).isEqualTo(number(1));
-        assertThat(accountant.get("/api/invoices?month=2001-01").at("content")).isEmpty();
+        assertThat(accountant.get("/api/invoices?month=2001-01").expect(200).at("content"))
+                .isEmpty();
         accountant.get("/api/invoices/archive?month=2027-13").expect(400);
         Map<String, String> files = new HashMap<>();
         try (var zip = new ZipInputStream(new ByteArrayInputStream(archive.response().body()))) {
@@ -437,7 +439,7 @@ class InvoiceIT {
                 .containsExactly("TEST-" + number(1));
 
         trial.turn(false);
-        assertThat(shop.admin.get("/api/invoices").values("number"))
+        assertThat(shop.admin.get("/api/invoices").expect(200).values("number"))
                 .noneMatch(it -> it.contains(prefix));
     }
 

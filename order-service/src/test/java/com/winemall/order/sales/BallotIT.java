@@ -389,10 +389,13 @@ class BallotIT {
     /// @return how many entries were accepted
     private long enterUntilRefused(String path, CountDownLatch entries) {
         long accepted = 0;
-        while (shop.newCustomer().post(path + "/entries").status() == 202) {
+        var answer = shop.newCustomer().post(path + "/entries");
+        while (answer.status() == 202) {
             accepted++;
             entries.countDown();
+            answer = shop.newCustomer().post(path + "/entries");
         }
+        answer.expect(409);
         return accepted;
     }
 

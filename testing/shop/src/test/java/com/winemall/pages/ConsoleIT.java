@@ -409,6 +409,8 @@ class ConsoleIT extends ConsoleTest {
         page.getByLabel("Find a wine").fill("Viña Almaviva");
         assertThat(page.locator("#productId option")).hasCount(2);
         page.keyboard().press("Enter");
+        // Submitting the form would move the focus to the wine that is not chosen yet.
+        assertThat(page.getByLabel("Find a wine")).isFocused();
         button("Plan release").click();
 
         assertThat(page.locator("#productId")).hasValue("");

@@ -63,7 +63,7 @@ class WebhookPagesIT extends ConsoleTest {
         link(name).click();
         var refused = row("The program is busy or down (503)").first();
         button(refused, "Send again").click();
-        page.waitForResponse("**/resend", button("Send now")::click);
+        assertThat(page.waitForResponse("**/resend", button("Send now")::click).ok()).isTrue();
         assertThat(page.locator("td .badge").last()).hasText("Waiting");
 
         openAction(page, "Send a test");

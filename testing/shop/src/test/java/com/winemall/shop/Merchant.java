@@ -2,6 +2,7 @@ package com.winemall.shop;
 
 import static com.winemall.shop.Shop.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -12,9 +13,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.function.Executable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -230,10 +234,10 @@ public final class Merchant {
         undoing.push(step);
     }
 
+    /// Runs all steps even if one of them fails, because the next test uses the same shop.
     void tidyUp() {
-        while (!undoing.isEmpty()) {
-            undoing.pop().run();
-        }
+        var steps = Stream.generate(undoing::poll).takeWhile(Objects::nonNull);
+        assertAll(steps.<Executable>map(step -> step::run));
     }
 
     private void save(String section, JsonNode value) {

@@ -317,8 +317,12 @@ class VipIT {
         var member = api.aMember();
 
         database.shut();
-        var answer = api.get("/api/users/me", member.bearer());
-        database.open();
+        Api.Answer answer;
+        try {
+            answer = api.get("/api/users/me", member.bearer());
+        } finally {
+            database.open();
+        }
 
         assertThat(answer.status()).isEqualTo(503);
         assertThat(answer.header("Retry-After")).isEqualTo("2");

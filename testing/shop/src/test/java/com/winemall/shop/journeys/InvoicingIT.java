@@ -28,8 +28,8 @@ class InvoicingIT extends Journey {
         assertThat(documents.findValuesAsString("kind"))
                 .containsExactly("INVOICE", "CREDIT_NOTE", "CREDIT_NOTE", "INVOICE");
         assertThat(documents.findValues("total"))
-                .map(it -> it.asLong() / PRICE)
-                .containsExactly(3L, 1L, 2L, 2L);
+                .map(it -> it.asLong())
+                .containsExactly(3 * PRICE, PRICE, 2 * PRICE, 2 * PRICE);
         assertThat(documents.findValuesAsString("buyer"))
                 .containsExactly("Jane Roe", "Jane Roe", "Jane Roe", "Bistro");
         assertThat(merchant.read("/api/invoices").findValuesAsString("number"))

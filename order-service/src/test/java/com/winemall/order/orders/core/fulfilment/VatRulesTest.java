@@ -51,6 +51,7 @@ class VatRulesTest {
         var it = unpaid(TOKYO);
 
         assertThat(choose(it, BERLIN)).isEqualTo(GERMAN);
+        assertThat(it.batch.destinationChanges()).isEmpty();
         assertThat(choose(it, PICKUP)).isEqualTo(OF_SHOP);
         assertThat(it.batch.destinationChanges()).isEmpty();
     }
@@ -112,6 +113,7 @@ class VatRulesTest {
 
         it.fulfilment = sendingTo(zone("DE", null));
         redirect(it, BERLIN.withNote("Ring twice"));
+        assertThat(it.batch.destinationChanges()).isEmpty();
         it.fulfilment = sendingTo(zone("KR", null));
         redirect(it, to("DE", "10117"));
 
