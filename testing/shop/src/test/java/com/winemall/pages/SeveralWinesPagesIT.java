@@ -138,6 +138,17 @@ class SeveralWinesPagesIT extends ShoppingTest {
     }
 
     @Test
+    void the_footer_stays_out_of_sight_while_the_wines_of_an_allocation_load() {
+        allocate(Map.of());
+        page.route("**/api/products/*", _ -> {});
+
+        open("/allocations");
+
+        assertThat(page.locator(".allocation > progress")).isVisible();
+        assertThat(page.locator("footer")).not().isInViewport();
+    }
+
+    @Test
     void an_entry_to_a_ballot_is_made_changed_and_withdrawn() {
         var ballot = openBallot(Map.of());
         open(ballot);
