@@ -87,7 +87,7 @@ class AuditProgress {
                 .allMatch(it -> hasRun(it) && !leavesViolationsOut(it));
     }
 
-    private static boolean hasRun(Check check) {
+    static boolean hasRun(Check check) {
         return check.holds() || check.offenders() != null;
     }
 

@@ -103,7 +103,7 @@ class AuditSchedule {
 
     /// A rule cannot be checked while a service restarts, which says nothing about the shop's data.
     private static void log(Check check) {
-        boolean isBroken = check.offenders() != null;
+        boolean isBroken = AuditProgress.hasRun(check);
         log.atLevel(isBroken ? Level.ERROR : Level.WARN)
                 .addKeyValue("rule", check.ruleId())
                 .addKeyValue("detail", check.detail())

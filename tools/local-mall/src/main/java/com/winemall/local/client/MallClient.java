@@ -228,7 +228,8 @@ public final class MallClient {
             throw new UnexpectedAnswer(this);
         }
 
-        private boolean hasCode(String problem) {
+        /// Tells whether this is a problem answer with this code, such as `SOLD_OUT`.
+        public boolean hasCode(String problem) {
             return body.path("code").asString("").equals(problem);
         }
 

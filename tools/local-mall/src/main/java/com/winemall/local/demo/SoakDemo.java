@@ -156,9 +156,7 @@ public final class SoakDemo extends Demo {
     /// Returns the id of the order, or an empty text if the release is sold out.
     private String enter(Visit visit) {
         var entry = postOnce("/api/events/" + visit.release() + "/entries", visit, Map.of());
-        return entry.body().path("code").asString("").equals("SOLD_OUT")
-                ? ""
-                : entry.expect(201).body().get("orderId").asString();
+        return entry.hasCode("SOLD_OUT") ? "" : entry.expect(201).body().get("orderId").asString();
     }
 
     private String order(Visit visit) {
