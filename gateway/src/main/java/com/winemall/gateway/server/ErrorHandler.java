@@ -6,11 +6,13 @@ import org.springframework.boot.webflux.error.ErrorWebExceptionHandler;
 import org.springframework.core.annotation.Order;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.InvalidMediaTypeException;
+import org.springframework.http.server.reactive.ServerHttpResponseDecorator;
 import org.springframework.stereotype.Component;
 import org.springframework.util.InvalidMimeTypeException;
 import org.springframework.web.ErrorResponse;
 import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Mono;
+import reactor.netty.Connection;
 
 /// Turns exceptions into problem documents. Unexpected ones are logged, and the client learns
 /// nothing about them.
@@ -29,6 +31,10 @@ class ErrorHandler implements ErrorWebExceptionHandler {
     @Override
     public Mono<Void> handle(ServerWebExchange exchange, Throwable failure) {
         if (exchange.getResponse().isCommitted()) {
+            if (failure instanceof IllegalStateException && hasEnded(exchange)) {
+                log.debug("the exchange ended while its response was being written", failure);
+                return Mono.empty();
+            }
             return Mono.error(failure);
         }
         if (failure instanceof QuotaExceeded refusal) {
@@ -61,5 +67,15 @@ class ErrorHandler implements ErrorWebExceptionHandler {
                 .addKeyValue("path", exchange.getRequest().getPath())
                 .log("unexpected error", failure);
         return problems.write(exchange, GatewayProblem.INTERNAL_ERROR, "The error was logged");
+    }
+
+    /// When the response is complete or the client has left, Reactor Netty 1.3.9 replaces the
+    /// exchange's channel with one that has no event loop. Another thread that has not yet returned
+    /// from writing the response then gets an [IllegalStateException], although nobody is waiting
+    /// for anything. Issue 3591 of reactor/reactor-netty describes the same for its client.
+    private static boolean hasEnded(ServerWebExchange exchange) {
+        Connection connection =
+                ServerHttpResponseDecorator.getNativeResponse(exchange.getResponse());
+        return !connection.channel().isRegistered();
     }
 }
