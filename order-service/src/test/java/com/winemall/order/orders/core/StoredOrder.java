@@ -135,18 +135,15 @@ public final class StoredOrder {
     }
 
     public static StoredOrder anOrder(Fulfilment wanted) {
+        return anOrder(wanted, Checkout.NONE);
+    }
+
+    public static StoredOrder anOrder(Fulfilment wanted, Checkout checkout) {
         var lines =
                 List.of(LineItem.ordered(ALMAVIVA, 2, 29_000L), LineItem.ordered(BAROLO, 1, null));
         return new StoredOrder(
                 Order.placed(
-                        ID,
-                        CUSTOMER,
-                        lines,
-                        WhenOutOfStock.CANCEL,
-                        Checkout.NONE,
-                        wanted,
-                        TIMES,
-                        NOON));
+                        ID, CUSTOMER, lines, WhenOutOfStock.CANCEL, checkout, wanted, TIMES, NOON));
     }
 
     /// Returns an order of these lines that can be paid. Its delivery costs 3,000 won, and is free

@@ -287,6 +287,130 @@ class BallotTest {
     }
 
     @Test
+    void each_unit_that_leaves_an_order_is_published_once_with_its_own_cause() {
+        open(3);
+        enter(0, false, 3);
+        runTo(Step.SERVING);
+        paid(0, 3, 0, 0, 0, 3);
+        newOutcomes();
+
+        paid(0, 2, 0, 1, 0, 2);
+        paid(0, 1, 0, 1, 1, 1);
+        paid(0, 0, 0, 1, 1, 0);
+
+        assertThat(newOutcomes())
+                .containsExactly(
+                        "CANCELLED #1 1 STAFF", "REFUNDED #1 1", "CANCELLED #1 1 CUSTOMER");
+    }
+
+    @Test
+    void an_order_that_lapses_after_staff_have_withdrawn_its_payment_is_cancelled_by_staff() {
+        open(1);
+        enter(0, false, 1);
+        runTo(Step.SERVING);
+        paid(0, 1, 0, 0, 0, 1);
+
+        lapse(0);
+
+        assertThat(newOutcomes()).endsWith("PAID #1 1", "CANCELLED #1 1 STAFF");
+    }
+
+    @Test
+    void a_decision_is_published_in_the_transaction_that_makes_it() {
+        open(1);
+        enter(0, false, 1);
+        runTo(Step.ORDERING);
+
+        step();
+
+        assertThat(ordered()).containsExactly("0:[1]");
+        assertThat(newOutcomes()).containsExactly("ORDERED #1 1");
+    }
+
+    @Test
+    void after_the_end_only_the_bottles_that_come_back_whole_are_shelved() {
+        open(3);
+        enter(0, false, 3);
+        runTo(Step.SERVING);
+        paid(0, 2, 1, 1, 0, 3);
+        assertThat(command(OfferRules::close)).isEmpty();
+        step();
+        assertThat(newOutcomes()).endsWith("WRITTEN_OFF 1", "CLOSED 0 ENDED");
+
+        records.wonOrders.put(
+                orderOf(0).id(),
+                new WonOrder(OrderStatus.PREPARING, null, DRAW, records.now, 0, 2, 3, 0, 2));
+        step();
+
+        assertThat(newOutcomes())
+                .containsExactly("CANCELLED #1 2 STAFF", "WRITTEN_OFF 1", "SHELVED 1");
+    }
+
+    @Test
+    void the_outcomes_count_the_bottles_of_each_wine_separately() {
+        open(1, 4);
+        enter(0, false, 0, 3);
+        runTo(Step.SERVING);
+        paid(0, 2, 0, 0, 1, 2);
+
+        assertThat(command(OfferRules::close)).isEmpty();
+        step();
+
+        assertThat(newOutcomes())
+                .containsExactly(
+                        "ORDERED #1 3",
+                        "REFUNDED #1 1",
+                        "PAID #1 2",
+                        "CLOSED 0 ENDED",
+                        "SHELVED 1",
+                        "CLOSED 0 ENDED",
+                        "SHELVED 2");
+    }
+
+    @Test
+    void bottles_that_are_added_after_the_draw_are_published_and_go_to_the_next_lot() {
+        open(1);
+        enter(0, false, 1);
+        enter(1, false, 2);
+        runTo(Step.SERVING);
+
+        then(it -> it.first().plan = it.first().plan.withQuantity(3));
+        step();
+
+        assertThat(newOutcomes()).containsExactly("ORDERED #1 1", "ADDED 2", "PASSED_ON #2 2");
+    }
+
+    @Test
+    void a_bottle_that_is_written_off_just_before_the_end_is_not_shelved() {
+        open(3);
+        enter(0, false, 1);
+        runTo(Step.SERVING);
+
+        assertThat(writeOff(1)).isEmpty();
+        assertThat(command(OfferRules::close)).isEmpty();
+        step();
+
+        assertThat(newOutcomes()).endsWith("WRITTEN_OFF 1", "CLOSED 0 ENDED", "SHELVED 1");
+    }
+
+    @Test
+    void the_list_names_what_the_counter_has_sold_and_only_the_payment_methods_for_everyone() {
+        var forClub = new OfferedMethod(PaymentMethod.AT_PICKUP, List.of(new UUID(4, 1)));
+        open(4);
+        assertThat(replan(paidWithin(null, OfferedMethod.toAll(PaymentMethod.PROVIDER), forClub)))
+                .isEmpty();
+        then(it -> it.first().shrinkage = it.first().shrinkage.soldAtCounter(1));
+
+        runTo(Step.LISTED);
+
+        assertThat(tables.list.getLast())
+                .contains(
+                        json("'quantity':3"),
+                        json("'soldAtCounter':1"),
+                        json("'waysToPay':['PROVIDER']"));
+    }
+
+    @Test
     void the_outcomes_have_the_bottles_that_are_lost_or_cancelled_after_the_closing() {
         open(6);
         enter(0, false, 1);
@@ -329,6 +453,28 @@ class BallotTest {
 
         assertThat(newOutcomes())
                 .containsExactly("ORDERED #1 1", "LAPSED #1 1", "PASSED_ON #2 1", "ORDERED #2 1");
+    }
+
+    @Test
+    void bottles_that_version_1_0_0_has_taken_back_are_published_from_the_last_place_upwards() {
+        open(4);
+        IntStream.range(0, 4).forEach(i -> enter(i, false, 1));
+        runTo(Step.ORDERING);
+        var file = tables.outcomeFile;
+        tables.outcomeFile = null;
+        then(it -> it.first().shrinkage = it.first().shrinkage.soldAtCounter(2));
+        runTo(Step.SERVING);
+        tables.outcomeFile = file;
+
+        step();
+
+        assertThat(newOutcomes())
+                .containsExactly(
+                        "SOLD_AT_COUNTER 2",
+                        "TAKEN_BACK #4 1",
+                        "TAKEN_BACK #3 1",
+                        "ORDERED #1 1",
+                        "ORDERED #2 1");
     }
 
     @Test
@@ -395,6 +541,18 @@ class BallotTest {
         assertThat(tables.created).isOne();
         assertThat(tables.list.getLast() + tables.result.getLast())
                 .doesNotContain("beacon", "winsMax");
+    }
+
+    @Test
+    void a_winner_who_later_gets_another_wine_has_only_that_wine_in_the_second_order() {
+        open(1, 2);
+        enter(0, false, 1, 0);
+        enter(1, false, 1, 2);
+        runTo(Step.SERVING);
+
+        lapse(0);
+
+        assertThat(ordered()).containsExactly("0:[1]", "1:[1]", "1:[2]");
     }
 
     @Test

@@ -261,7 +261,20 @@ class FulfilmentRulesTest {
         var departed = new DepartedUnits(it.order, List.of());
 
         assertThat(departed.at(NOON.minusSeconds(60))).isEmpty();
-        assertThat(departed.at(NOON.plusSeconds(60))).containsKey(ALMAVIVA);
+        assertThat(departed.at(NOON.plusSeconds(60))).containsEntry(ALMAVIVA, 2);
+    }
+
+    @Test
+    void a_bottle_of_an_order_in_the_shop_has_left_when_it_is_written_off() {
+        var it = anOrder().paid();
+        it.refund(ALMAVIVA, 1, false);
+
+        var departed = new DepartedUnits(it.order, List.copyOf(it.adjustments.values()));
+
+        assertThat(departed.at(NOON.minusSeconds(60))).isEmpty();
+        assertThat(departed.at(NOON.plusSeconds(60)))
+                .containsEntry(ALMAVIVA, 1)
+                .containsEntry(StoredOrder.BAROLO, 0);
     }
 
     @Test

@@ -13,6 +13,8 @@ import static com.winemall.order.orders.core.StoredOrder.day;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CancelReason;
+import com.winemall.contracts.CouponCode;
+import com.winemall.contracts.DeliveryPrice;
 import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.order.OrderEvent.MoneyRecorded;
 import com.winemall.contracts.order.OrderEvent.OrderCancelRequested;
@@ -52,12 +54,15 @@ import com.winemall.order.orders.core.payments.PaymentProvider;
 import com.winemall.order.orders.core.payments.PaymentStatus;
 import com.winemall.order.orders.core.payments.PaymentSteps;
 import com.winemall.order.orders.core.payments.SecondPayment;
+import com.winemall.order.orders.core.placement.Checkout;
 import com.winemall.order.orders.core.refunds.Refund;
 import com.winemall.order.orders.core.refunds.RefundState;
 import com.winemall.order.orders.core.refunds.ReturnedMoney;
 import com.winemall.order.orders.core.repairs.RepairRules;
 import com.winemall.order.orders.web.OrderView;
 import com.winemall.order.payments.RememberingProvider;
+import com.winemall.settings.DeliveryZone;
+import com.winemall.settings.Tariff;
 import com.winemall.settings.Vat;
 import com.winemall.starter.web.Caller;
 import com.winemall.tokens.Role;
@@ -73,6 +78,7 @@ import org.junit.jupiter.api.Test;
 class OfflinePaymentRulesTest {
 
     private static final String CODE = "123456";
+    private static final CouponCode COUPON = new CouponCode("WELCOME");
     private static final Order.Staff MINA = new Order.Staff(CUSTOMER, "Mina");
 
     /// What is left of the total after a refund of 9,000 won.
@@ -80,7 +86,7 @@ class OfflinePaymentRulesTest {
 
     private static final Fulfilment IN_STORE = Fulfilment.pickup(StoredOrder.STORE.id());
 
-    private final StoredOrder stored = StoredOrder.anOrder(IN_STORE).accepted();
+    private StoredOrder stored = StoredOrder.anOrder(IN_STORE).accepted();
 
     @Test
     void the_counter_takes_no_missing_money_while_it_could_not_hand_the_order_over() {
@@ -412,7 +418,9 @@ class OfflinePaymentRulesTest {
                         ReadinessWithdrawn.class,
                         PaymentExtended.class,
                         MoneyRecorded.class,
-                        PaymentMethodChosen.class);
+                        PaymentMethodChosen.class)
+                .map(it -> it.version())
+                .doesNotHaveDuplicates();
         assertThat((PaymentMethodChosen) stored.batch.events().getLast())
                 .extracting(
                         PaymentMethodChosen::amount,
@@ -461,6 +469,27 @@ class OfflinePaymentRulesTest {
     }
 
     @Test
+    void a_reopened_order_pays_for_the_zone_that_it_has_moved_to() {
+        var prices = List.of(new DeliveryPrice(null, 9_000));
+        var abroad = new DeliveryZone("Japan", List.of("JP"), List.of(), prices, null, null);
+        var tokyo =
+                Fulfilment.delivery(
+                        new Fulfilment.Address("Kim", "010", "100-0001", "Tokyo", null, "JP"));
+        choose(TRANSFER, TO_ADDRESS);
+        extendHold();
+        var mistake = receive(TOTAL + 3_000);
+        stored.fulfilment =
+                new FulfilmentSettings(
+                        true, false, Duration.ZERO, List.of(), new Tariff(List.of(abroad)));
+        stored.committed().then(it -> it.box().changeAddress(tokyo, true));
+        assertMoney(PREPARING, 0, 0);
+
+        withdraw(mistake);
+
+        assertMoney(NOTPAYED, TOTAL + 9_000, 0);
+    }
+
+    @Test
     void a_reopened_order_ends_if_the_till_sells_its_bottles() {
         withdraw(paid());
 
@@ -493,6 +522,8 @@ class OfflinePaymentRulesTest {
         assertThat(stored.batch.returnedMoney()).isEmpty();
         receive(REST);
         assertBooked(ReturnedMoney.Kind.PAYMENT, -TOTAL);
+        receive(1_000);
+        assertThat(stored.batch.returnedMoney()).as("the sale is booked only once").isEmpty();
     }
 
     @Test
@@ -547,9 +578,9 @@ class OfflinePaymentRulesTest {
     void an_order_is_not_reinstated_without_its_money_or_its_bottles_or_before_it_has_lapsed() {
         chosen(TRANSFER);
         var late = entry(Kind.RECEIVED, TOTAL);
-        assertThat(reinstate(late, 2)).isInstanceOf(NotPossible.class);
+        assertThat(whyNotReinstated(late)).startsWith("Only an order that has lapsed");
         stored.due();
-        assertThat(reinstate(late, 2)).isInstanceOf(NotPossible.class);
+        assertThat(whyNotReinstated(late)).contains("not back yet");
         stored.after(StoredOrder.canceled(5, CancelReason.PAYMENT_TIMEOUT));
 
         assertThat(reinstate(entry(Kind.RECEIVED, TOTAL - 1), 2)).isInstanceOf(NotPossible.class);
@@ -572,6 +603,10 @@ class OfflinePaymentRulesTest {
 
         assertThat(((PaymentMethodChosen) dearer.batch.events().getLast()).amount())
                 .isEqualTo(1_000);
+        assertThat(dearer.batch.events())
+                .hasExactlyElementsOfTypes(MoneyRecorded.class, PaymentMethodChosen.class)
+                .map(it -> it.version())
+                .doesNotHaveDuplicates();
         assertThat(refused.order.offline().surplus()).isEqualTo(TOTAL);
         assertThat(
                         refused.<Object>change(it ->
@@ -589,6 +624,21 @@ class OfflinePaymentRulesTest {
     }
 
     @Test
+    void the_new_order_redeems_the_coupon_only_if_it_gave_a_discount() {
+        assertThat(reinstatedWithCoupon(1_000).checkout().couponCode()).isEqualTo(COUPON);
+        assertThat(reinstatedWithCoupon(0).checkout().couponCode()).isNull();
+    }
+
+    @Test
+    void a_further_attempt_leaves_the_coupon_out_only_if_it_was_refused() {
+        var second = reinstatedAfterRefusal(reinstatedWithCoupon(1_000), CancelReason.STOCK_OUT);
+        assertThat(second.checkout().couponCode()).isEqualTo(COUPON);
+
+        var third = reinstatedAfterRefusal(second, CancelReason.COUPON_REJECTED);
+        assertThat(third.checkout().couponCode()).isNull();
+    }
+
+    @Test
     void an_order_is_not_reinstated_while_the_stock_is_unknown_or_after_thirty_days() {
         chosen(TRANSFER);
         lapse();
@@ -600,7 +650,7 @@ class OfflinePaymentRulesTest {
                                 it.reinstatement().place(late, MINA, Duration.ofDays(2), Map.of())))
                 .isInstanceOf(NotPossible.class);
         stored.at(lastMoment.plusSeconds(1));
-        assertThat(reinstate(late, 2)).isInstanceOf(NotPossible.class);
+        assertThat(whyNotReinstated(late)).contains("more than 30 days ago");
         stored.at(lastMoment);
         assertThat(reinstate(late, 2)).isInstanceOf(Placed.class);
     }
@@ -678,6 +728,8 @@ class OfflinePaymentRulesTest {
         }
 
         record(entry(Kind.RECEIVED, 1), true).assertUnchanged();
+        lapse();
+        assertThat(whyNotReinstated(entry(Kind.RECEIVED, TOTAL))).startsWith("No further money");
     }
 
     @Test
@@ -767,6 +819,18 @@ class OfflinePaymentRulesTest {
     }
 
     @Test
+    void a_customer_who_has_the_wine_and_still_owes_its_money_is_asked_for_it_without_a_deadline() {
+        var mistake = paid();
+        collect();
+
+        withdraw(mistake);
+
+        assertThat((PaymentRequestRevised) stored.batch.events().getLast())
+                .extracting(PaymentRequestRevised::amount, PaymentRequestRevised::paymentDueAt)
+                .containsExactly(TOTAL, null);
+    }
+
+    @Test
     void a_declined_card_does_not_repeat_the_request() {
         chosen(TRANSFER).paying().answered(new PaymentProvider.Declined("no funds"));
 
@@ -837,6 +901,26 @@ class OfflinePaymentRulesTest {
                                 MINA,
                                 Duration.ofDays(2),
                                 Map.of(StoredOrder.ALMAVIVA, almavivaLeft, StoredOrder.BAROLO, 1)));
+    }
+
+    private String whyNotReinstated(NewEntry late) {
+        return ((NotPossible) reinstate(late, 2)).detail();
+    }
+
+    /// Lets an order with the coupon lapse, and returns the order that reinstates it.
+    private Order reinstatedWithCoupon(long discount) {
+        var checkout = new Checkout(COUPON, null, null, null, null);
+        stored =
+                StoredOrder.anOrder(IN_STORE, checkout)
+                        .after(StoredOrder.completed(2, discount, 0));
+        chosen(TRANSFER);
+        lapse();
+        return ((Placed) reinstate(entry(Kind.RECEIVED, stored.order.total()), 2)).successor();
+    }
+
+    private Order reinstatedAfterRefusal(Order order, CancelReason reason) {
+        stored = new StoredOrder(order).after(StoredOrder.canceled(2, reason));
+        return ((Placed) reinstate(null, 2)).successor();
     }
 
     private void assertBooked(ReturnedMoney.Kind kind, long amount) {
