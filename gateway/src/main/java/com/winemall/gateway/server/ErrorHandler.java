@@ -71,8 +71,8 @@ class ErrorHandler implements ErrorWebExceptionHandler {
 
     /// When the response is complete or the client has left, Reactor Netty 1.3.9 replaces the
     /// exchange's channel with one that has no event loop. Another thread that has not yet returned
-    /// from writing the response then gets an [IllegalStateException], although nobody is waiting
-    /// for anything. Issue 3591 of reactor/reactor-netty describes the same for its client.
+    /// from writing the response then gets an [IllegalStateException]. Issue 3591 of
+    /// reactor/reactor-netty reports the same exception for the library's HTTP client.
     private static boolean hasEnded(ServerWebExchange exchange) {
         Connection connection =
                 ServerHttpResponseDecorator.getNativeResponse(exchange.getResponse());
