@@ -213,7 +213,13 @@ class KafkaFaultsIT {
                                         cellar))
                         .toList();
         var rows = rowsWith(words);
-        var mails = MAILBOX.newest(1);
+        var recipients =
+                Stream.concat(
+                                customers.stream().map(Customer::email),
+                                Stream.of(leaving.email(), cellar))
+                        .toList();
+        var mails = mailsToOrAbout(recipients, "Replayed");
+        assertThat(mails).isNotEmpty();
 
         // Copies are new records, so the consumers answer them. Their effects have keys, though.
         kafka.sendAgain(kafka.recordsFrom(start));
@@ -241,7 +247,7 @@ class KafkaFaultsIT {
                         rows.stream().filter(row -> !row.contains(cellar)).toList());
         assertThat(kafka.recordsFrom(ends))
                 .allMatch(record -> record.topic().equals("order.settings"));
-        assertThat(MAILBOX.newest(1)).isEqualTo(mails);
+        assertThat(mailsToOrAbout(recipients, "Replayed")).isEqualTo(mails);
         MALL.auditHolds();
         assertMoneySince(before, 102 * Offers.PRICE, Offers.PRICE + 2 * REFUND);
     }
@@ -455,6 +461,13 @@ class KafkaFaultsIT {
         return rows.stream()
                 .filter(row -> !row.startsWith("saga_log"))
                 .map(row -> row.replaceAll("\"(saga_version|change_number)\": \\d+", ""))
+                .toList();
+    }
+
+    /// Leaves out the mails of earlier tests, whose requests to pay and reminders still arrive.
+    private static List<Mailbox.Mail> mailsToOrAbout(List<String> recipients, String wineName) {
+        return MAILBOX.newest(1_000).stream()
+                .filter(mail -> recipients.contains(mail.to()) || mail.text().contains(wineName))
                 .toList();
     }
 
