@@ -12,7 +12,7 @@ info:
     identifier: Apache-2.0
     name: Apache-2.0
   title: WineMall
-  version: 1.1.0
+  version: 1.2.0-SNAPSHOT
 servers:
 - description: Generated server url
   url: http://localhost:8080
