@@ -29,10 +29,6 @@ public class CheckoutCommits implements CommitOwner {
     private static final Linger LINGER = new Linger(Duration.ofMillis(5), Duration.ofMillis(100));
     private static final int QUEUE_MAX = 5_000;
 
-    /// The winners of a sale pay some tens of milliseconds apart, which is too far for [#LINGER] to
-    /// gather them. Steps that share a commit also share each poll and transaction that follows.
-    private static final Duration PAUSE_IN_A_SALE = Duration.ofMillis(250);
-
     private final OrderBatches batches;
     private final GroupCommit<Step, Optional<?>> commits;
 
@@ -66,15 +62,7 @@ public class CheckoutCommits implements CommitOwner {
 
     private List<Optional<?>> takeAll(List<Step> steps) {
         var ids = steps.stream().map(Step::id).collect(Collectors.toSet());
-        return batches.changeAndGet(
-                ids,
-                batch -> {
-                    if (batch.all().stream().filter(it -> it.order().saleId() != null).count()
-                            > 1) {
-                        commits.delayNextCommit(PAUSE_IN_A_SALE);
-                    }
-                    return takeInOrder(steps, batch);
-                });
+        return batches.changeAndGet(ids, batch -> takeInOrder(steps, batch));
     }
 
     /// The provider's answers come last. Otherwise one commit could end an attempt to pay and start

@@ -88,15 +88,6 @@ public final class GroupCommit<T, R> extends Worker {
         }
     }
 
-    /// Makes the next commit wait for at least this time, or until enough items are waiting. Call
-    /// it only from the work of a commit, if its items show that many more will follow.
-    public void delayNextCommit(Duration pause) {
-        long endNanos = System.nanoTime() + pause.toNanos();
-        if (endNanos - pauseEndNanos > 0) {
-            pauseEndNanos = endNanos;
-        }
-    }
-
     /// Starts before the web server and stops after it.
     @Override
     public int getPhase() {
@@ -116,10 +107,9 @@ public final class GroupCommit<T, R> extends Worker {
                 awaitMoreItems();
                 queue.drainTo(batch, batchMax - 1);
                 long beganNanos = System.nanoTime();
-                pauseEndNanos = beganNanos;
                 commitTogether(batch);
                 var took = Duration.ofNanos(System.nanoTime() - beganNanos);
-                delayNextCommit(linger.pauseAfter(batch.size(), took));
+                pauseEndNanos = System.nanoTime() + linger.pauseAfter(batch.size(), took).toNanos();
             } finally {
                 batch.clear();
             }

@@ -38,8 +38,6 @@ class GroupCommitTest {
     private static final String BAD = "bad";
     private static final String DEEP = "deep";
     private static final String AWAY = "away";
-    private static final String CROWD = "crowd";
-    private static final Duration PAUSE = Duration.ofMillis(200);
 
     private final Transactions transactions = new Transactions();
     private final List<List<String>> batches = new CopyOnWriteArrayList<>();
@@ -86,17 +84,6 @@ class GroupCommitTest {
         assertThat(others).extracting(CompletableFuture::join).containsExactly(done("abcd"));
         assertThat(batches).containsExactly(List.of(FIRST), List.of("a", "b", "c", "d"));
         assertThat(transactions.committed).hasValue(2);
-    }
-
-    @Test
-    void the_work_can_delay_the_next_commit() {
-        commits.start();
-        long beganNanos = System.nanoTime();
-
-        commits.commit(CROWD);
-        commits.commit("next");
-
-        assertThat(Duration.ofNanos(System.nanoTime() - beganNanos)).isGreaterThanOrEqualTo(PAUSE);
     }
 
     @Test
@@ -280,9 +267,6 @@ class GroupCommitTest {
         tracesSeen.add(traceId());
         if (items.getFirst().equals(FIRST)) {
             awaitPermission();
-        }
-        if (items.contains(CROWD)) {
-            commits.delayNextCommit(PAUSE);
         }
         if (items.contains(BAD)) {
             throw new CannotBe();
