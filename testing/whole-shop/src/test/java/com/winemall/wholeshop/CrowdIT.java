@@ -47,7 +47,7 @@ class CrowdIT {
                         .toList();
         var bench = new CrowdBench(MALL.parts(), addresses, MALL.client(), MALL.admin(), OUT);
         try {
-            var plan = bench.plan(Sale.Kind.RELEASE, 1, Visitors.returning(PAGES));
+            var plan = bench.plan(Sale.Kind.RELEASE, 1, false, Visitors.returning(PAGES));
             long untilKill =
                     Duration.between(Instant.now(), plan.sale().start().minus(KILLED_BEFORE))
                             .toMillis();

@@ -96,7 +96,7 @@ class RealPageIT {
     @Test
     void a_winner_of_six_wines(Page page) throws Exception {
         var wines = IntStream.range(0, 6).mapToObj(it -> offers.wine("Real " + it, 2)).toList();
-        var id = offers.plannedOffer("Real", wines, 2, 1, Instant.now().plusSeconds(600));
+        var id = offers.plannedOffer("Real", wines, 2, 1, false, Instant.now().plusSeconds(600));
         MALL.client().post("/api/events/" + id + "/open", MALL.admin(), Map.of()).expect(200);
         var sale = new Sale(Sale.Kind.RELEASE, id, "", wines, 2, Instant.now());
         setCookies(page, "access", real.accessToken(), Instant.now().plusSeconds(600));

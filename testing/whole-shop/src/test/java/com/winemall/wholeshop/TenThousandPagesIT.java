@@ -27,7 +27,7 @@ class TenThousandPagesIT {
                 new CrowdBench(MALL.parts(), List.of(gateway), MALL.client(), MALL.admin(), OUT);
         var visitors = Visitors.returning(10_000);
 
-        assertThat(bench.run(bench.plan(Sale.Kind.RELEASE, 1, visitors), false)).isTrue();
+        assertThat(bench.run(bench.plan(Sale.Kind.RELEASE, 1, false, visitors), false)).isTrue();
         MALL.auditHolds();
     }
 }

@@ -70,7 +70,9 @@ public final class CrowdBench {
     public record Plan(Sale sale, Visitors visitors, List<Login> customers) {}
 
     /// Creates the customers, and then their sale.
-    public Plan plan(Sale.Kind kind, int wineCount, Visitors visitors) {
+    ///
+    /// @param hasWaitlist whether a release has a waitlist; a campaign always has one
+    public Plan plan(Sale.Kind kind, int wineCount, boolean hasWaitlist, Visitors visitors) {
         var customers = Customers.withLogins(visitors.pages(), visitors.refreshing(), admin);
         int units = Math.ceilDiv(visitors.pages(), PAGES_PER_UNIT);
         var start = Instant.now().plus(visitors.lead()).truncatedTo(ChronoUnit.SECONDS);
@@ -83,7 +85,12 @@ public final class CrowdBench {
                 switch (kind) {
                     case RELEASE ->
                             offers.plannedOffer(
-                                    "Crowd", wines, units, wineCount > 1 ? Choice.LIMIT : 1, start);
+                                    "Crowd",
+                                    wines,
+                                    units,
+                                    wineCount > 1 ? Choice.LIMIT : 1,
+                                    hasWaitlist,
+                                    start);
                     case COUPONS ->
                             offers.campaign(name, units, Map.of("validFrom", start.toString()));
                 };
@@ -160,7 +167,7 @@ public final class CrowdBench {
                 results.withoutPage.incrementAndGet();
             }
             var order = visit.click(start + between(REACTION_MIN, REACTION_MAX));
-            tab.idleUntil(
+            visit.stayUntil(
                     now() + between(THINKING_MIN, order == null ? LOSERS_STAY_MAX : THINKING_MAX));
             if (order != null) {
                 pay(visit, order);

@@ -12,6 +12,7 @@ import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
@@ -28,6 +29,9 @@ final class Visit {
     private static final long ANSWER_TIMEOUT = 40_000;
     private static final long OPENS_WITHIN = 10_000;
     private static final long ORDER_PACE = 10_000;
+    private static final long POSITION_PACE = 20_000;
+    private static final int POSITIONS_PUSHED = 200;
+    private static final Pattern POSITION = Pattern.compile("\"position\":(\\d+)");
     private static final long PATIENCE = 100_000;
     private static final String STORES = "/api/stores";
 
@@ -50,6 +54,8 @@ final class Visit {
 
     /// The order may be pushed before the answer that names it.
     private boolean isPayable;
+
+    private boolean pollsPosition;
 
     /// @param provider for the payment provider's page
     Visit(Choice choice, Tab tab, Results results, HttpClient provider) {
@@ -150,11 +156,15 @@ final class Visit {
         tab.idleUntil(clickAt);
         var answer = enter();
         boolean hasWon = answer.status() == 201;
-        if (!hasWon && !answer.body().contains(sale.isRelease() ? "SOLD_OUT" : "WAITING")) {
+        if (!hasWon && !answer.body().contains(answer.status() == 409 ? "SOLD_OUT" : "WAITING")) {
             throw new IllegalStateException(
                     "entry answered " + answer.status() + " " + field(answer.body(), "code"));
         }
         results.answers.addSince(clickAt);
+        pollsPosition =
+                sale.isRelease()
+                        && positionIn(answer.body())
+                                > (sale.hasSeveralWines() ? 0 : POSITIONS_PUSHED);
         if (!tab.isConnected() && !(hasWon && sale.isRelease())) {
             tab.get(sale.state());
         }
@@ -166,6 +176,26 @@ final class Visit {
             results.wins.addSince(clickAt);
         }
         return order;
+    }
+
+    /// Keeps the page open. Like `useEntry.ts`, it polls a waitlist position that is not pushed.
+    void stayUntil(long time) {
+        long pace = between(POSITION_PACE, 2 * POSITION_PACE);
+        while (pollsPosition && now() + pace < time) {
+            waitFor(pace);
+            tab.get(sale.entries() + "/me");
+        }
+        tab.idleUntil(time);
+    }
+
+    /// Returns 0 for a customer who is on no waitlist.
+    private static int positionIn(String response) {
+        int start = response.indexOf("\"position\":");
+        if (start < 0) {
+            return 0;
+        }
+        var position = POSITION.matcher(response);
+        return position.find(start) ? Integer.parseInt(position.group(1)) : 0;
     }
 
     private Answer enter() {

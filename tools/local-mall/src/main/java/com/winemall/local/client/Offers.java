@@ -83,9 +83,17 @@ public final class Offers {
 
     /// Plans a release with this many units of each wine, and returns its id.
     public String plannedOffer(
-            String name, List<String> wines, int units, int perCustomer, Instant start) {
+            String name,
+            List<String> wines,
+            int units,
+            int perCustomer,
+            boolean hasWaitlist,
+            Instant start) {
         var items = wines.stream().map(it -> Map.of("productId", it, "quantity", units)).toList();
-        return plan(name, start, Map.of("items", items, "perCustomer", perCustomer));
+        return plan(
+                name,
+                start,
+                Map.of("items", items, "perCustomer", perCustomer, "waitingLine", hasWaitlist));
     }
 
     /// Whether a release has given all its bottles to exactly so many customers.

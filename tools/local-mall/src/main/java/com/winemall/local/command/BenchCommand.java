@@ -76,6 +76,11 @@ public final class BenchCommand implements Callable<Integer> {
     int wines = 1;
 
     @Option(
+            names = "--waitlist",
+            description = "For release: turn the waitlist on, as the console does by default.")
+    boolean waitlist;
+
+    @Option(
             names = "--lead",
             description =
                     "For release and coupons: seconds until the start, in all but 20 of which the pages arrive (default: ${DEFAULT-VALUE}).")
@@ -155,6 +160,6 @@ public final class BenchCommand implements Callable<Integer> {
                         context.mall(),
                         context.adminToken(),
                         spec.commandLine().getOut());
-        return bench.run(bench.plan(kind, wines, visitors), memory);
+        return bench.run(bench.plan(kind, wines, waitlist, visitors), memory);
     }
 }
