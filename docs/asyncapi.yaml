@@ -80,7 +80,7 @@ channels:
         topic: order.events
   order.entries:
     address: order.entries
-    summary: Results of all entries to sales.
+    summary: Results of entries to releases. Kept for rolling upgrades from 1.0 and 1.1.
     description: "Key: saleId. From order-service to order-service."
     messages:
       EntryDecided:
@@ -437,7 +437,7 @@ operations:
     action: send
     channel:
       $ref: "#/channels/order.entries"
-    summary: Sends the results in the background.
+    summary: Only versions before 1.2 send the results.
     tags:
       - name: order-service
   order-service.receive.order.entries:

@@ -413,5 +413,5 @@ groups:
         labels:
           severity: ticket
         annotations:
-          summary: "{{ $value | humanize }} entry results were not sent to order.entries"
+          summary: "{{ $value | humanize }} entry results are missing from the entry history"
           runbook_url: docs/runbook.md#entry-results-are-dropped

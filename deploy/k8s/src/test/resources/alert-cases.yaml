@@ -568,7 +568,7 @@ tests:
         eval_time: 15m
         exp_alerts:
           - exp_labels: {severity: ticket}
-            exp_annotations: {summary: "10 entry results were not sent to order.entries"}
+            exp_annotations: {summary: "10 entry results are missing from the entry history"}
 
   - name: "DatabaseBackupMissing: the last backup failed; a replica reports 0"
     interval: 1m

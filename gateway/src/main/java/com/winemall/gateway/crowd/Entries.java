@@ -21,7 +21,6 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,8 +39,6 @@ class Entries {
     private static final int WAITING_MAX = 30_000;
     private static final int WAITING_PER_ADDRESS = 2_000;
     private static final int WAITING_PER_MEMBER = 20;
-
-    private static final Pattern HEADER_IN_FRAME = Pattern.compile("[\\w.:-]{1,128}");
 
     private final Map<PoolKind, EntryQueue> queues = new EnumMap<>(PoolKind.class);
     private final Map<PoolKind, Quota> places = new EnumMap<>(PoolKind.class);
@@ -87,7 +84,7 @@ class Entries {
         if (token == null) {
             return refuse(source, GatewayProblem.UNAUTHENTICATED, Identity.Anonymous.REFUSAL);
         }
-        if (kind == null || !isPlain(key) || !isPlain(ticket)) {
+        if (kind == null || !Entry.isPlain(key) || !Entry.isPlain(ticket)) {
             return refuse(
                     source,
                     GatewayProblem.INVALID_REQUEST,
@@ -95,10 +92,6 @@ class Entries {
         }
         return add(source, new Entry(kind, kind.poolIn(path), token, body, key, ticket))
                 .thenApply(outcome -> response(source, outcome, path));
-    }
-
-    private static boolean isPlain(@Nullable String header) {
-        return header == null || HEADER_IN_FRAME.matcher(header).matches();
     }
 
     private CompletableFuture<EntryResponse> refuse(
@@ -141,7 +134,8 @@ class Entries {
         if (identity instanceof Identity.KeysUnavailable) {
             return Mono.just(EntryOutcome.unavailable());
         }
-        if (client.customer() == null) {
+        var customer = client.customer();
+        if (customer == null) {
             return Mono.just(
                     new EntryOutcome.Refused(
                             GatewayProblem.UNAUTHENTICATED, Identity.InvalidToken.REFUSAL, null));
@@ -153,7 +147,7 @@ class Entries {
         }
         var place = Objects.requireNonNull(places.get(waiting.entry().kind())).take(client, 1);
         var _ = waiting.outcome().whenComplete((_, _) -> place.close());
-        waiting.join();
+        waiting.join(customer);
         load.countEntry(client, waiting.outcome());
         return Mono.empty();
     }

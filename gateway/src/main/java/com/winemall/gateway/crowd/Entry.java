@@ -25,6 +25,22 @@ record Entry(
     private static final int FIELD_NAMES_BYTES = 112;
     private static final int ESCAPE_BYTES = 6;
 
+    private static final int PLAIN_LENGTH_MAX = 128;
+
+    /// Whether a header is absent, or has 1 to 128 ASCII letters, digits and characters of `_.:-`.
+    static boolean isPlain(@Nullable String header) {
+        if (header == null) {
+            return true;
+        }
+        for (int i = 0; i < header.length(); i++) {
+            char c = header.charAt(i);
+            if (c > 'z' || !(Character.isLetterOrDigit(c) || "_.:-".indexOf(c) >= 0)) {
+                return false;
+            }
+        }
+        return !header.isEmpty() && header.length() <= PLAIN_LENGTH_MAX;
+    }
+
     String path() {
         return kind.path(poolId);
     }

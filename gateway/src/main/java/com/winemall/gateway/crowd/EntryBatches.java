@@ -5,13 +5,17 @@ import com.winemall.gateway.crowd.EntryQueue.Waiting;
 import com.winemall.gateway.routing.ServiceCalls;
 import com.winemall.gateway.routing.TimeoutProfile;
 import com.winemall.gateway.routing.Upstream;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 import tools.jackson.databind.json.JsonMapper;
@@ -23,8 +27,19 @@ class EntryBatches {
     private final UUID gateway = UUID.randomUUID();
     private final ServiceCalls calls;
     private final JsonMapper json;
+    private final Counter sent;
+    private final Counter refusedInBacklog;
 
-    EntryBatches(ServiceCalls calls, JsonMapper json) {
+    EntryBatches(ServiceCalls calls, JsonMapper json, MeterRegistry meters) {
+        this.sent =
+                Counter.builder("winemall.entries.batches")
+                        .description("Batches of entries and claims that the gateway has sent")
+                        .register(meters);
+        this.refusedInBacklog =
+                Counter.builder("winemall.entries.backlog.refused")
+                        .description(
+                                "Entries that were refused in bulk because their release was sold out")
+                        .register(meters);
         this.calls = calls;
         this.json = json;
     }
@@ -33,24 +48,33 @@ class EntryBatches {
     ///
     /// @param watermark null for a batch of the side queue
     /// @throws RuntimeException if the service does not respond, or refuses the whole batch
-    Outcomes send(PoolKind kind, List<Waiting> batch, @Nullable Instant watermark) {
+    Outcomes send(
+            PoolKind kind, List<Waiting> batch, Backlog backlog, @Nullable Instant watermark) {
+        sent.increment();
         var entries = batch.stream().map(it -> new Arrived(it.entry(), it.arrivedAt())).toList();
         var lines =
-                calls.postForLines(kind.upstream(), kind.batches(), body(entries, watermark))
+                calls.postForLines(
+                                kind.upstream(), kind.batches(), body(entries, backlog, watermark))
                         .blockOptional()
                         .orElseThrow();
+        var first = read(kind, Objects.requireNonNull(lines.blockFirst()));
+        var refused =
+                first.refusedBacklog() == null ? null : BitSet.valueOf(first.refusedBacklog());
+        refusedInBacklog.increment(refused == null ? 0 : refused.cardinality());
         return new Outcomes(
-                read(kind, Objects.requireNonNull(lines.blockFirst())),
-                lines.elementAt(1).map(line -> read(kind, line)));
+                first.outcomes(),
+                lines.elementAt(1).map(line -> read(kind, line).outcomes()),
+                refused);
     }
 
-    private List<EntryOutcome> read(PoolKind kind, ServiceCalls.Response response) {
+    private Replies read(PoolKind kind, ServiceCalls.Response response) {
+        if (response.status() == HttpStatus.CONTENT_TOO_LARGE.value()) {
+            throw new BatchTooLargeException();
+        }
         if (!response.isOk()) {
             throw new IllegalStateException(kind.upstream() + " answered " + response.status());
         }
-        return json.readValue(response.body(), Replies.class).replies().stream()
-                .map(Reply::outcome)
-                .toList();
+        return json.readValue(response.body(), Replies.class);
     }
 
     /// Sends only the watermark. These calls have another circuit breaker than the batches, because
@@ -60,26 +84,44 @@ class EntryBatches {
                         new Upstream(kind.upstream().service(), TimeoutProfile.LIVE),
                         kind.batches(),
                         Map.of(),
-                        body(List.of(), watermark))
+                        body(List.of(), Backlog.NONE, watermark))
                 .then();
     }
 
-    private byte[] body(List<Arrived> entries, @Nullable Instant watermark) {
+    private byte[] body(List<Arrived> entries, Backlog backlog, @Nullable Instant watermark) {
         return json.writeValueAsBytes(
-                new Batch(entries, watermark == null ? null : new Watermark(gateway, watermark)));
+                new Batch(
+                        entries,
+                        watermark == null ? null : new Watermark(gateway, watermark),
+                        backlog.items().stream().map(Backlog.Item::encoded).toList()));
     }
 
     /// @param atOnce one for each entry of the batch
     /// @param afterCommit one for each entry that was [EntryOutcome.Pending] at first
-    record Outcomes(List<EntryOutcome> atOnce, Mono<List<EntryOutcome>> afterCommit) {}
+    /// @param refusedBacklog the indexes of the refused [Backlog] items; null if the service has no
+    ///   use for a backlog, as in a release with a waitlist
+    record Outcomes(
+            List<EntryOutcome> atOnce,
+            Mono<List<EntryOutcome>> afterCommit,
+            @Nullable BitSet refusedBacklog) {}
 
-    private record Batch(List<Arrived> entries, @Nullable Watermark watermark) {}
+    /// The service has rejected a batch because of its size, and has decided none of its entries.
+    static final class BatchTooLargeException extends RuntimeException {}
+
+    private record Batch(
+            List<Arrived> entries, @Nullable Watermark watermark, List<List<Object>> backlog) {}
 
     private record Arrived(@JsonUnwrapped Entry entry, Instant arrivedAt) {}
 
     private record Watermark(UUID gateway, Instant at) {}
 
-    private record Replies(List<Reply> replies) {}
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record Replies(List<Reply> replies, byte @Nullable [] refusedBacklog) {
+
+        List<EntryOutcome> outcomes() {
+            return replies.stream().map(Reply::outcome).toList();
+        }
+    }
 
     /// @param againAfter in milliseconds
     private record Reply(

@@ -6,9 +6,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.SequencedSet;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -40,13 +42,6 @@ final class EntryQueue {
 
     private static final Logger log = LoggerFactory.getLogger(EntryQueue.class);
 
-    /// Batches are limited because Redis does nothing else while it decides one.
-    private static final int BATCH_MAX = 500;
-
-    /// A batch can exceed this size by one entry. Even then it is within the services' limit for
-    /// request bodies.
-    private static final int BATCH_BYTES_MAX = 230 * 1024;
-
     /// No further batch is sent while more than these wait for their commits, so that a slow
     /// database makes entries wait here, in their order.
     private static final int UNCOMMITTED_BATCHES_MAX = 8;
@@ -58,7 +53,8 @@ final class EntryQueue {
     private static final Duration REPEATED_FOR = Duration.ofSeconds(4);
 
     private final BlockingQueue<Waiting> queue =
-            new PriorityBlockingQueue<>(BATCH_MAX, Comparator.comparingLong(it -> it.place));
+            new PriorityBlockingQueue<>(
+                    BatchPolicy.ENTRIES_MAX, Comparator.comparingLong(it -> it.place));
 
     /// The service sets entries to allocations aside. They may have to wait for a lock, and must
     /// hold up neither a release nor the watermark.
@@ -75,6 +71,7 @@ final class EntryQueue {
 
     private Disposable reporting = Disposables.disposed();
     private long places;
+
     private final Thread sender =
             Thread.ofPlatform()
                     .name("entries")
@@ -146,16 +143,17 @@ final class EntryQueue {
     }
 
     private void sendAll(BlockingQueue<Waiting> source, Supplier<@Nullable Instant> watermark) {
+        var policy = new BatchPolicy();
         try {
             while (!Thread.currentThread().isInterrupted()) {
-                send(nextBatch(source), source, watermark.get());
+                send(nextBatch(source, policy), source, policy, watermark.get());
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private static List<Waiting> nextBatch(BlockingQueue<Waiting> source)
+    private static List<Waiting> nextBatch(BlockingQueue<Waiting> source, BatchPolicy policy)
             throws InterruptedException {
         List<Waiting> batch = new ArrayList<>();
         int bytes = 0;
@@ -165,7 +163,7 @@ final class EntryQueue {
                 batch.add(next);
                 bytes += next.entry().bytes();
             }
-            if (batch.size() == BATCH_MAX || bytes > BATCH_BYTES_MAX) {
+            if (policy.isFull(batch.size(), bytes)) {
                 break;
             }
         }
@@ -173,10 +171,17 @@ final class EntryQueue {
     }
 
     private void send(
-            List<Waiting> batch, BlockingQueue<Waiting> source, @Nullable Instant watermark) {
+            List<Waiting> batch,
+            BlockingQueue<Waiting> source,
+            BatchPolicy policy,
+            @Nullable Instant watermark) {
         try {
-            var outcomes = batches.send(kind, batch, watermark);
+            int queued = source.size();
+            var backlog = policy.listsBacklog() ? Backlog.behind(batch, source) : Backlog.NONE;
+            var outcomes = batches.send(kind, batch, backlog, watermark);
+            policy.onResponse(outcomes, queued);
             var pending = apply(batch, outcomes.atOnce());
+            applyToBacklog(backlog, source, outcomes);
             if (!pending.isEmpty()) {
                 applyAfterCommit(pending, source, outcomes.afterCommit());
             }
@@ -188,8 +193,25 @@ final class EntryQueue {
                     && waitsFor == EntryOutcome.Wait.DRAW) {
                 LockSupport.parkNanos(after.toNanos());
             }
+        } catch (EntryBatches.BatchTooLargeException e) {
+            if (policy.shrink()) {
+                source.addAll(batch);
+            } else {
+                fail(batch, source, e);
+            }
         } catch (RuntimeException | Error e) {
             fail(batch, source, e);
+        }
+    }
+
+    private void applyToBacklog(
+            Backlog backlog, BlockingQueue<Waiting> source, EntryBatches.Outcomes outcomes) {
+        var indexes = outcomes.refusedBacklog();
+        if (indexes != null && !indexes.isEmpty()) {
+            var items = indexes.stream().mapToObj(backlog.items()::get).toList();
+            var refused = items.stream().map(Backlog.Item::waiting).toList();
+            apply(refused, items.stream().map(it -> outcomes.atOnce().get(it.sameAs())).toList());
+            source.removeAll(new HashSet<>(refused));
         }
     }
 
@@ -248,18 +270,19 @@ final class EntryQueue {
                 CompletableFuture.delayedExecutor(
                         after.toMillis(), TimeUnit.MILLISECONDS, Runnable::run);
         switch (waitsFor) {
-            case DRAW -> waiting.join();
+            case DRAW -> queue.add(waiting);
             case SIDE_BATCH -> {
                 decided(waiting);
                 sideQueue.add(waiting);
             }
             case OPENING -> {
                 decided(waiting);
-                later.execute(() -> receive(waiting.entry(), waiting.outcome()).join());
+                later.execute(
+                        () -> receive(waiting.entry(), waiting.outcome()).join(waiting.customer()));
             }
             case TURN -> {
                 if (waiting.mayBeRepeated()) {
-                    later.execute(waiting::join);
+                    later.execute(() -> queue.add(waiting));
                 } else {
                     waiting.outcome().complete(EntryOutcome.unavailable());
                 }
@@ -274,6 +297,7 @@ final class EntryQueue {
         private final Instant arrivedAt;
         private final Entry entry;
         private final CompletableFuture<EntryOutcome> outcome;
+        private @Nullable String customer;
         private @Nullable Long repeatedSinceNanos;
 
         private Waiting(
@@ -299,8 +323,20 @@ final class EntryQueue {
             return outcome;
         }
 
+        /// Returns the customer's id, which is known once the entry has joined the queue.
+        String customer() {
+            return Objects.requireNonNull(customer);
+        }
+
+        boolean isAfter(Waiting other) {
+            return place > other.place;
+        }
+
         /// Takes its place in the queue.
-        void join() {
+        ///
+        /// @param customerId the subject of the entry's verified JWT
+        void join(String customerId) {
+            customer = customerId;
             queue.add(this);
         }
 

@@ -96,10 +96,10 @@ record Traffic(Topic<?> topic, String carries, List<Party> parties) {
                                     OrderCollected.class)),
                     on(
                             Topics.ORDER_ENTRIES,
-                            "Results of all entries to sales.",
+                            "Results of entries to releases. Kept for rolling upgrades from 1.0 and 1.1.",
                             sends(
                                     "order-service",
-                                    "Sends the results in the background.",
+                                    "Only versions before 1.2 send the results.",
                                     EntryDecided.class),
                             receives(
                                     "order-service",

@@ -360,6 +360,28 @@ class AdmissionServiceIT {
         assertNoDrift(pool);
     }
 
+    @Test
+    void a_batch_of_several_scripts_joins_the_waitlist_in_its_order() {
+        var pool = open(TestPools.withWaitlist(1));
+        await().atMost(TIMEOUT).until(() -> scripts.read(pool).state(), "OPEN"::equals);
+        var clicks =
+                TestPools.people(2 * PoolScripts.CHUNK + 1).stream()
+                        .map(TestPools::arrival)
+                        .toList();
+
+        var attempts = service.attempt(pool, clicks);
+
+        for (int position = 1; position < clicks.size(); position++) {
+            assertThat(attempts.get(position))
+                    .isEqualTo(
+                            new AdmissionAttempt.Decided(
+                                    new AdmissionResult.Waiting(
+                                            Map.of(0, (long) position), false)));
+        }
+        assertThat(scripts.read(pool).entries()).isZero();
+        assertNoDrift(pool);
+    }
+
     /// Random batches, in which people click more than once, are decided while no commit can end.
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5})

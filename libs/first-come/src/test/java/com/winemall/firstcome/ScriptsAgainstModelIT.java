@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.winemall.firstcome.pool.Admission;
 import com.winemall.firstcome.pool.AdmissionState;
 import com.winemall.firstcome.pool.Arrival;
+import com.winemall.firstcome.pool.BacklogEntry;
 import com.winemall.firstcome.pool.FirstComeLimits;
 import com.winemall.firstcome.pool.ItemRow;
 import com.winemall.firstcome.pool.Lottery;
@@ -26,6 +27,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
@@ -79,7 +81,11 @@ class ScriptsAgainstModelIT {
     }
 
     private static void playEvery(int step) {
-        IntStream.range(0, GAMES / step).parallel().forEach(i -> new Game(i * step).play());
+        var games = IntStream.range(0, GAMES / step).mapToObj(i -> new Game(i * step)).toList();
+
+        games.parallelStream().forEach(Game::play);
+
+        assertThat(games).anyMatch(it -> it.refusedInBulk > 0);
     }
 
     private static final class Game {
@@ -97,6 +103,8 @@ class ScriptsAgainstModelIT {
 
         /// The units by which the pool has shrunk, which admissions may have had already.
         private long overbooked;
+
+        private int refusedInBulk;
 
         private Game(int seed) {
             this.name = "seed " + seed;
@@ -121,8 +129,10 @@ class ScriptsAgainstModelIT {
 
         private void call() {
             int dice = random.nextInt(100);
-            if (dice < 45) {
+            if (dice < 35) {
                 enter();
+            } else if (dice < 45) {
+                refuseBacklog();
             } else if (dice < 60) {
                 acknowledge();
             } else if (dice < 80) {
@@ -136,9 +146,54 @@ class ScriptsAgainstModelIT {
             }
         }
 
+        /// One script decides a batch, while the model decides its clicks one by one. A batch can
+        /// come from any gateway, have a person twice, and follow a unit that has come back.
         private void enter() {
+            var batch =
+                    Stream.generate(this::click)
+                            .limit(random.nextBoolean() ? 1 : 2 + random.nextInt(8))
+                            .toList();
+            var replies =
+                    scripts.enter(poolId, batch, null, UUID::toString, () -> "seed").replies();
+
+            assertThat(replies.stream().map(this::told))
+                    .as(this::story)
+                    .containsExactlyElementsOf(batch.stream().map(this::enterModel).toList());
+        }
+
+        /// A bulk refusal must be what the model would have told each of these people alone,
+        /// whatever other gateways have sent and whichever units have come back since the gateway's
+        /// last batch.
+        private void refuseBacklog() {
+            var backlog = people.stream().map(it -> new BacklogEntry(0, it, anyRequest())).toList();
+            var oneOfEach = model.items.stream().map(_ -> 1).toList();
+            note("refuse the backlog");
+
+            scripts.refuse(poolId, backlog).stream()
+                    .mapToObj(backlog::get)
+                    .forEach(it -> {
+                        refusedInBulk++;
+                        assertThat(model.enter(it.person(), it.request(), oneOfEach, true))
+                                .as(this::story)
+                                .isEqualTo("SOLD_OUT");
+                    });
+        }
+
+        private String anyRequest() {
+            return random.nextBoolean() ? "" : "request|" + random.nextInt(3);
+        }
+
+        private String enterModel(Arrival click) {
+            return model.enter(
+                    click.person(),
+                    Objects.requireNonNullElse(click.request(), ""),
+                    click.lines().stream().map(Arrival.Line::quantity).toList(),
+                    click.acceptsFewer());
+        }
+
+        private Arrival click() {
             var person = anybody();
-            var request = random.nextBoolean() ? "" : "request " + random.nextInt(3);
+            var request = anyRequest();
             int surely = random.nextInt(model.items.size());
             var wanted =
                     model.items.stream()
@@ -156,29 +211,19 @@ class ScriptsAgainstModelIT {
                             + " "
                             + request);
 
-            var arrival =
-                    new Arrival(
-                            person,
-                            UUID.randomUUID(),
-                            request.isEmpty() ? null : request,
-                            model.items.stream()
-                                    .map(it ->
-                                            new Arrival.Line(
-                                                    it.position, wanted.get(it.position), 1, null))
-                                    .toList(),
-                            model.minimum,
-                            acceptsFewer,
-                            null,
-                            null,
-                            Lottery.WINDOW_MIN);
-            var reply =
-                    scripts.enter(poolId, List.of(arrival), null, UUID::toString, () -> "ticket")
-                            .replies()
-                            .getFirst();
-
-            assertThat(told(reply))
-                    .as(this::story)
-                    .isEqualTo(model.enter(person, request, wanted, acceptsFewer));
+            return new Arrival(
+                    person,
+                    UUID.randomUUID(),
+                    request.isEmpty() ? null : request,
+                    model.items.stream()
+                            .map(it ->
+                                    new Arrival.Line(it.position, wanted.get(it.position), 1, null))
+                            .toList(),
+                    model.minimum,
+                    acceptsFewer,
+                    null,
+                    null,
+                    Lottery.WINDOW_MIN);
         }
 
         private String told(ScriptReply reply) {

@@ -61,6 +61,8 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Base64;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -127,7 +129,7 @@ class ReleaseSaleIT {
 
     @Test
     void a_crowd_gets_all_units_once() {
-        var results = open(Topics.ORDER_ENTRIES);
+
         var event = merchant.opened(plan().quantity(100));
         var crowd = Stream.generate(this::newGuest).limit(400).toList();
 
@@ -147,7 +149,8 @@ class ReleaseSaleIT {
                 .extracting(OrderPlaced::orderId)
                 .containsExactlyInAnyOrderElementsOf(
                         admitted.stream().map(Answer::orderId).toList());
-        results.await(800, it -> it.saleId().equals(event));
+        assertThat(history(event, "ADMITTED").number("/page/totalElements")).isEqualTo(100);
+        await().until(() -> history(event, "SOLD_OUT").number("/page/totalElements") == 300);
         assertThat(merchant.view(event).text("status")).isEqualTo("SOLD_OUT");
         assertThat(merchant.view(event).number("remaining")).isZero();
         var statistics = visitor.get("/api/events/" + event + "/statistics");
@@ -164,7 +167,7 @@ class ReleaseSaleIT {
 
     @Test
     void an_admitted_entry_is_an_order_of_the_event() {
-        var results = open(Topics.ORDER_ENTRIES);
+
         var event = merchant.opened(plan().quantity(3).perCustomer(2));
         var guest = newGuest();
 
@@ -186,16 +189,10 @@ class ReleaseSaleIT {
         assertThat(mine.orderId()).isEqualTo(entry.orderId());
         assertThat(mine.number("number")).isEqualTo(1);
         assertThat(mine.text("receipt")).isNotEmpty();
-        var result = results.await(it -> it.saleId().equals(event));
-        assertThat(result)
-                .isEqualTo(
-                        new EntryDecided(
-                                event,
-                                guest.id(),
-                                "ADMITTED",
-                                entry.orderId(),
-                                1L,
-                                result.decidedAt()));
+        var history = history(event, "ADMITTED");
+        assertThat(history.text("/content/0/customerId")).isEqualTo(guest.id().toString());
+        assertThat(history.text("/content/0/orderId")).isEqualTo(entry.text("orderId"));
+        assertThat(history.number("/content/0/number")).isEqualTo(1);
     }
 
     @Test
@@ -220,7 +217,7 @@ class ReleaseSaleIT {
 
     @Test
     void ineligible_customers_are_refused_and_counted() {
-        var results = open(Topics.ORDER_ENTRIES);
+
         var event = merchant.opened(plan().quantity(10));
         var account = newGuest();
         var guest =
@@ -233,8 +230,7 @@ class ReleaseSaleIT {
         answer.assertProblem(403, "INELIGIBLE");
         assertThat(statistic(event, "ineligible")).isEqualTo(1);
         assertThat(statistic(event, "requests")).isEqualTo(2);
-        assertThat(results.await(it -> it.customerId().equals(account.id())).outcome())
-                .isEqualTo("INELIGIBLE");
+        awaitHistory(event, account, "INELIGIBLE");
     }
 
     @Test
@@ -253,7 +249,7 @@ class ReleaseSaleIT {
 
     @Test
     void a_returned_unit_goes_to_the_first_on_the_waitlist() {
-        var results = open(Topics.ORDER_ENTRIES);
+
         var event = merchant.opened(plan().quantity(1).withWaitlist());
         var first = newGuest();
         var second = newGuest();
@@ -283,7 +279,8 @@ class ReleaseSaleIT {
         assertThat(mine.orderId()).isEqualTo(placed.orderId());
         assertThat(me(event, third).number("position")).isEqualTo(1);
         assertThat(me(event, first).code()).isEqualTo("ENTRY_NOT_FOUND");
-        results.await(it -> it.customerId().equals(second.id()) && it.outcome().equals("ADMITTED"));
+        awaitHistory(event, second, "WAITING");
+        awaitHistory(event, second, "ADMITTED");
         saga.cancel(placed.orderId(), CancelReason.CUSTOMER_REQUEST);
         awaitAdmission(event, third);
         assertUnits(event, 1, 0, 1, 0, 0);
@@ -644,6 +641,68 @@ class ReleaseSaleIT {
             jdbc.sql("alter table customer_order drop constraint unlucky").update();
         }
         assertThat(awaitPlaced(3, event)).as("the entry is stored once it can be").hasSize(3);
+        awaitHistory(event, unlucky, "ADMITTED");
+    }
+
+    @Test
+    void the_backlog_of_a_sold_out_release_is_refused_and_recorded_except_for_its_winner() {
+        var event = openedInRedis(plan().quantity(1));
+        var winner = newGuest();
+        var backlog =
+                new ArrayList<>(
+                        Stream.generate(() -> queued(UUID.randomUUID(), "key"))
+                                .limit(6_000)
+                                .toList());
+        backlog.set(4_321, queued(winner.id().value(), "again"));
+
+        var refused = refusedBehind(event, winner, newGuest(), backlog);
+
+        assertThat(refused.cardinality()).isEqualTo(5_999);
+        assertThat(refused.nextClearBit(0)).isEqualTo(4_321);
+        assertThat(statistic(event, "soldOut")).isEqualTo(6_000);
+        await().until(() -> history(event, "SOLD_OUT").number("/page/totalElements") == 6_000);
+    }
+
+    @Test
+    void a_backlog_stays_queued_behind_a_winner_and_in_a_release_with_a_waitlist() {
+        var backlog = List.of(queued(UUID.randomUUID(), ""));
+
+        for (var plan : List.of(plan().quantity(2), plan().quantity(1).withWaitlist())) {
+            assertThat(
+                            refusedBehind(openedInRedis(plan), newGuest(), newGuest(), backlog)
+                                    .cardinality())
+                    .isZero();
+        }
+    }
+
+    /// A backlog entry with the same request as the second entry of its batch.
+    private static List<Object> queued(UUID customer, String key) {
+        return List.of(1, customer, key);
+    }
+
+    private BitSet refusedBehind(
+            SaleId event, Client first, Client second, List<List<Object>> backlog) {
+        var entries = List.of(batched(event, first.token()), batched(event, second.token()));
+        var response =
+                visitor.asService()
+                        .post(
+                                "/batches/entries",
+                                JSON.writeValueAsString(
+                                        Map.of("entries", entries, "backlog", backlog)))
+                        .expect(200);
+        return BitSet.valueOf(
+                Base64.getDecoder().decode(response.body().path("refusedBacklog").asString("")));
+    }
+
+    @Test
+    void the_history_includes_the_results_that_an_earlier_version_has_published() {
+        var event = merchant.opened(plan().quantity(1));
+        var guest = newGuest();
+
+        open(Topics.ORDER_ENTRIES)
+                .send(new EntryDecided(event, guest.id(), "SOLD_OUT", null, null, TestClock.now()));
+
+        awaitHistory(event, guest, "SOLD_OUT");
     }
 
     /// A batch does not wait for a pool that Redis is still building, as a single request does.
@@ -1553,6 +1612,17 @@ class ReleaseSaleIT {
                         it.customerId().equals(guest.id())
                                 && it.saleId() == null
                                 && !it.orderId().equals(refused));
+    }
+
+    private Answer history(SaleId event, String outcome) {
+        return admin.get("/api/events/" + event + "/entries?outcome=" + outcome);
+    }
+
+    private void awaitHistory(SaleId event, Client guest, String outcome) {
+        await().untilAsserted(() ->
+                assertThat(history(event, outcome).at("/content"))
+                        .extracting(it -> it.get("customerId").asString())
+                        .contains(guest.id().toString()));
     }
 
     private long statistic(SaleId event, String name) {

@@ -9,6 +9,7 @@ import com.winemall.firstcome.pool.AdmissionResult;
 import com.winemall.firstcome.pool.AdmissionState;
 import com.winemall.firstcome.pool.AdmissionStatus;
 import com.winemall.firstcome.pool.Arrival;
+import com.winemall.firstcome.pool.BacklogEntry;
 import com.winemall.firstcome.pool.FirstComeLimits;
 import com.winemall.firstcome.pool.LeaveResult;
 import com.winemall.firstcome.pool.Lot;
@@ -28,6 +29,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -111,9 +113,8 @@ public class AdmissionService {
                         .build();
     }
 
-    /// Decides about arrivals in their order, with one call of Redis and one commit.
+    /// Decides about arrivals in their order, with one commit.
     ///
-    /// @param arrivals a few hundred at most, because Redis does nothing else while it decides them
     /// @return one for each arrival
     public List<AdmissionAttempt> attempt(UUID poolId, List<Arrival> arrivals) {
         return arrivals.isEmpty() ? List.of() : store(poolId, arrivals, enter(poolId, arrivals));
@@ -150,13 +151,22 @@ public class AdmissionService {
                 .toList();
     }
 
+    /// Refuses entries in bulk, with one call of Redis, if the pool has nothing left, no waitlist
+    /// and no lots. It never refuses a person who holds a place or retries an admitted request.
+    ///
+    /// @param backlog entries for which every wave of the pool has opened
+    /// @return the indexes of the refused entries
+    public BitSet refuseIfSoldOut(UUID poolId, List<BacklogEntry> backlog) {
+        return scripts.refuse(poolId, backlog);
+    }
+
     private PoolScripts.Entered enter(UUID poolId, List<Arrival> arrivals) {
         return scripts.enter(
                 poolId,
                 arrivals,
                 watermarks.earliest(),
                 person -> lotteries.lotOf(poolId, person),
-                this::newTicket);
+                this::newTicketSeed);
     }
 
     /// Commits what Redis has decided about these arrivals.
@@ -409,7 +419,7 @@ public class AdmissionService {
         return longer.compareTo(DELAY_MAX) > 0 ? DELAY_MAX : longer;
     }
 
-    private String newTicket() {
+    private String newTicketSeed() {
         var bytes = new byte[TICKET_BYTES];
         random.nextBytes(bytes);
         return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);

@@ -1,10 +1,12 @@
 package com.winemall.firstcome.batches;
 
 import com.winemall.firstcome.pool.AdmissionAttempt;
+import com.winemall.firstcome.pool.BacklogEntry;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
 import java.time.Duration;
+import java.util.BitSet;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -42,6 +44,20 @@ public interface EntryApi<C> {
     /// @return one decision for each command; it is incomplete while its commit is under way
     List<CompletableFuture<Decision>> decide(UUID poolId, List<C> commands);
 
+    /// Whether this entry's pool will refuse every new customer once it is sold out. The gateway
+    /// then lists its backlog in the next batch.
+    default boolean refusesInBulk(C command) {
+        return false;
+    }
+
+    /// Refuses the backlog behind entries that were decided as [Decision.SoldOut], if the pool is
+    /// still sold out. It is called only where [#refusesInBulk] holds.
+    ///
+    /// @return the indexes of the refused entries; the others will come in a later batch
+    default BitSet refuseBacklog(UUID poolId, List<BacklogEntry> backlog) {
+        return new BitSet();
+    }
+
     /// Decides an entry that did not come through a gateway as a batch of one, and repeats it as a
     /// gateway would.
     ///
@@ -53,6 +69,8 @@ public interface EntryApi<C> {
                 case Decision.Answer(var response) -> {
                     return response.get();
                 }
+                case Decision.Refusal(var problem) -> throw problem;
+                case Decision.SoldOut(var problem) -> throw problem;
                 case Decision.Again(var after, var waitsFor) -> {
                     LockSupport.parkNanos(after.toNanos());
                     waited = waitsFor == AdmissionAttempt.Wait.TURN ? waited.plus(after) : waited;
@@ -72,11 +90,11 @@ public interface EntryApi<C> {
         /// The gateway sends the entry again after this time.
         record Again(Duration after, AdmissionAttempt.Wait waitsFor) implements Decision {}
 
-        static Decision refusal(ProblemException problem) {
-            return new Answer(() -> {
-                throw problem;
-            });
-        }
+        /// The entry is refused.
+        record Refusal(ProblemException problem) implements Decision {}
+
+        /// The entry is valid, but nothing is left. The problem is the same for every customer.
+        record SoldOut(ProblemException problem) implements Decision {}
 
         /// Wraps decisions that wait for no commit.
         static List<CompletableFuture<Decision>> completed(List<Decision> decisions) {

@@ -7,6 +7,7 @@ import static org.springframework.http.MediaType.APPLICATION_NDJSON_VALUE;
 import com.winemall.firstcome.admission.EntryWriter;
 import com.winemall.firstcome.batches.EntryApi.Decision;
 import com.winemall.firstcome.pool.AdmissionAttempt;
+import com.winemall.firstcome.pool.BacklogEntry;
 import com.winemall.firstcome.redis.Watermarks;
 import com.winemall.starter.messaging.outbox.RushDetector;
 import com.winemall.starter.web.Caller;
@@ -18,12 +19,14 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -72,22 +75,24 @@ public class EntryBatches {
         rush.observe(batch.entries().size(), WINNERS_SAGAS);
         var run = new Run<>(api);
         var slots = run.decide(batch);
+        var refusedBacklog =
+                run.refuseBacklog(slots, Objects.requireNonNullElse(batch.backlog(), List.of()));
         boolean isInLines =
                 Objects.toString(request.getHeader(HttpHeaders.ACCEPT), "")
                         .contains(APPLICATION_NDJSON_VALUE);
         response.setContentType(isInLines ? APPLICATION_NDJSON_VALUE : APPLICATION_JSON_VALUE);
         if (isInLines && !slots.stream().allMatch(Slot::isDecided)) {
             var first = run.replies(slots);
-            writeLine(first, response);
+            writeLine(new Replies(first, refusedBacklog), response);
             response.flushBuffer();
             slots =
                     IntStream.range(0, slots.size())
-                            .filter(i -> first.replies().get(i).equals(Reply.PENDING))
+                            .filter(i -> first.get(i).equals(Reply.PENDING))
                             .mapToObj(slots::get)
                             .toList();
         }
         slots.forEach(Slot::awaitCommit);
-        writeLine(run.replies(slots), response);
+        writeLine(new Replies(run.replies(slots), refusedBacklog), response);
     }
 
     private void writeLine(Replies replies, HttpServletResponse response) throws IOException {
@@ -172,11 +177,46 @@ public class EntryBatches {
             }
         }
 
-        Replies replies(List<Slot<C>> slots) {
-            return new Replies(
-                    slots.parallelStream()
-                            .map(slot -> slot.isDecided() ? reply(slot) : Reply.PENDING)
-                            .toList());
+        /// Returns [Replies#refusedBacklog].
+        byte @Nullable [] refuseBacklog(List<Slot<C>> slots, List<BacklogEntry> backlog) {
+            if (slots.stream().noneMatch(this::refusesInBulk)) {
+                return null;
+            }
+            var isSoldOut = slots.stream().map(it -> it.isSoldOut() && refusesInBulk(it)).toList();
+            var refused = new BitSet();
+            IntStream.range(0, backlog.size())
+                    .filter(i -> isSoldOut.get(backlog.get(i).sameAs()))
+                    .boxed()
+                    .collect(Collectors.groupingBy(i -> slots.get(backlog.get(i).sameAs()).poolId))
+                    .forEach((poolId, indexes) ->
+                            refuseInPool(poolId, indexes.stream().map(backlog::get).toList())
+                                    .stream()
+                                    .map(indexes::get)
+                                    .forEach(refused::set));
+            return refused.toByteArray();
+        }
+
+        boolean refusesInBulk(Slot<C> slot) {
+            return slot.command != null && api.refusesInBulk(slot.command);
+        }
+
+        /// A failure must not cost the winners of this batch their responses.
+        BitSet refuseInPool(String poolId, List<BacklogEntry> backlog) {
+            try {
+                return api.refuseBacklog(idOf(poolId), backlog);
+            } catch (DataAccessException e) {
+                log.atWarn()
+                        .addKeyValue("pool", poolId)
+                        .addKeyValue("reason", e.toString())
+                        .log("backlog not refused; its entries stay queued");
+                return new BitSet();
+            }
+        }
+
+        List<Reply> replies(List<Slot<C>> slots) {
+            return slots.parallelStream()
+                    .map(slot -> slot.isDecided() ? reply(slot) : Reply.PENDING)
+                    .toList();
         }
 
         Reply reply(Slot<C> slot) {
@@ -185,26 +225,28 @@ public class EntryBatches {
                     case Decision.Again(var after, var waitsFor) ->
                             new Reply(null, after.toMillis(), waitsFor);
                     case Decision.Answer(var response) -> encoded(response.get());
+                    case Decision.Refusal(var problem) -> refuse(slot.poolId, problem);
+                    case Decision.SoldOut(var problem) -> refuse(slot.poolId, problem);
                 };
             } catch (RuntimeException e) {
-                var problem =
-                        e instanceof ProblemException refusal
-                                ? refusal
-                                : failures.computeIfAbsent(e, _ -> problemOf(e, slot.poolId));
-                return refusals.computeIfAbsent(
-                        new Refusal(
-                                slot.poolId,
-                                problem.problem(),
-                                problem.detail(),
-                                problem.members(),
-                                problem.headers()),
-                        _ ->
-                                encoded(
-                                        ResponseEntity.status(problem.problem().status())
-                                                .headers(headers ->
-                                                        headers.setAll(problem.headers()))
-                                                .body(problem.document(api.path(slot.poolId)))));
+                return refuse(
+                        slot.poolId, failures.computeIfAbsent(e, _ -> problemOf(e, slot.poolId)));
             }
+        }
+
+        Reply refuse(String poolId, ProblemException problem) {
+            return refusals.computeIfAbsent(
+                    new Refusal(
+                            poolId,
+                            problem.problem(),
+                            problem.detail(),
+                            problem.members(),
+                            problem.headers()),
+                    _ ->
+                            encoded(
+                                    ResponseEntity.status(problem.problem().status())
+                                            .headers(headers -> headers.setAll(problem.headers()))
+                                            .body(problem.document(api.path(poolId)))));
         }
     }
 
@@ -217,7 +259,7 @@ public class EntryBatches {
     }
 
     private static CompletableFuture<Decision> refusal(ProblemException problem) {
-        return completedFuture(Decision.refusal(problem));
+        return completedFuture(new Decision.Refusal(problem));
     }
 
     /// The body of a repeated idempotent request is the stored JSON string, which must not be
@@ -265,6 +307,12 @@ public class EntryBatches {
             return decision != null && decision.isDone();
         }
 
+        boolean isSoldOut() {
+            return decision != null
+                    && decision.state() == Future.State.SUCCESS
+                    && decision.resultNow() instanceof Decision.SoldOut;
+        }
+
         /// Does not throw, because a failure becomes the entry's reply.
         void awaitCommit() {
             Objects.requireNonNull(decision).handle((_, _) -> this).join();
@@ -282,10 +330,18 @@ public class EntryBatches {
     ///
     /// @param entries empty if the gateway only reports its watermark
     /// @param watermark absent if no first-come entries wait behind this batch
-    public record Batch(List<BatchedEntry> entries, Watermarks.@Nullable Watermark watermark) {}
+    /// @param backlog entries that are queued behind this batch; absent before version 1.2
+    public record Batch(
+            List<BatchedEntry> entries,
+            Watermarks.@Nullable Watermark watermark,
+            @Nullable List<BacklogEntry> backlog) {}
 
     /// @param replies one for each entry; in a second line, one for each that was [Reply#PENDING]
-    public record Replies(List<Reply> replies) {}
+    /// @param refusedBacklog the indexes of the backlog entries that get the reply of their
+    ///   `sameAs` entry, as [BitSet#toByteArray]; absent if the gateway need not list its next
+    ///   backlog
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    public record Replies(List<Reply> replies, byte @Nullable [] refusedBacklog) {}
 
     /// Has either a response or the other two fields.
     ///

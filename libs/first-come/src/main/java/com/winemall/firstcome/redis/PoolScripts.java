@@ -4,6 +4,7 @@ import com.winemall.firstcome.pool.Admission;
 import com.winemall.firstcome.pool.AdmissionRow;
 import com.winemall.firstcome.pool.AdmissionState;
 import com.winemall.firstcome.pool.Arrival;
+import com.winemall.firstcome.pool.BacklogEntry;
 import com.winemall.firstcome.pool.CountPerSecond;
 import com.winemall.firstcome.pool.FirstComeLimits;
 import com.winemall.firstcome.pool.Lot;
@@ -21,7 +22,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -31,11 +34,10 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -53,6 +55,9 @@ public class PoolScripts {
     /// The maximum number of entries, people or ended admissions in one call of Redis or
     /// PostgreSQL.
     public static final int CHUNK = 500;
+
+    /// The replies of a pool that decides no arrival until a draw or a rebuild has finished.
+    private static final Set<String> BLOCKED = Set.of("BEHIND", "NOT_READY");
 
     private static final int POSITIONS_MAX = 200;
     private static final Duration POSITIONS_INTERVAL = Duration.ofSeconds(1);
@@ -72,36 +77,55 @@ public class PoolScripts {
         this.takeoverDelay = limits.takeoverDelay();
     }
 
+    /// Decides any number of arrivals in their order, with one script for each [#CHUNK] of them.
+    ///
     /// @param watermark see [Watermarks#earliest]
-    /// @param lots gives the lot of a person
-    /// @param newTickets for the waiting room
+    /// @param lots returns the lot of a person
+    /// @param ticketSeeds returns a secret, from which a script derives its waiting room tickets
     public Entered enter(
             UUID poolId,
             List<Arrival> arrivals,
             @Nullable Instant watermark,
             Function<UUID, String> lots,
-            Supplier<String> newTickets) {
-        List<Object> arguments = new ArrayList<>(List.of(writer, CHUNK, microsOrEmpty(watermark)));
-        for (var arrival : arrivals) {
-            arguments.add(arrival.person());
-            arguments.add(lots.apply(arrival.person()));
-            arguments.add(arrival.reference());
-            arguments.add(Objects.requireNonNullElse(arrival.request(), ""));
-            arguments.add(arrival.minimum());
-            arguments.add(arrival.acceptsFewer() ? 1 : 0);
-            arguments.add(Objects.requireNonNullElse(arrival.ticket(), ""));
-            arguments.add(newTickets.get());
-            arguments.add(microsOrEmpty(arrival.at()));
-            arguments.add(TimeUnit.MICROSECONDS.convert(arrival.lotteryWindow()));
-            var wave = arrival.lines().getFirst().wave();
-            arguments.add(wave == null ? "" : ScriptReply.micros(wave.opensAt()));
-            arguments.add(
-                    arrival.lines().stream()
-                            .map(PoolScripts::json)
-                            .collect(Collectors.joining(",", "[", "]")));
+            Supplier<String> ticketSeeds) {
+        List<StreamEntry> ofDraw = new ArrayList<>();
+        List<ScriptReply> replies = new ArrayList<>(arrivals.size());
+        for (var chunk : chunks(arrivals)) {
+            // The pool may become ready between two scripts, and no arrival may overtake earlier
+            // ones.
+            if (!replies.isEmpty() && BLOCKED.contains(replies.getLast().text(0))) {
+                replies.addAll(Collections.nCopies(chunk.size(), replies.getLast()));
+                continue;
+            }
+            List<Object> arguments =
+                    new ArrayList<>(
+                            List.of(writer, CHUNK, microsOrEmpty(watermark), ticketSeeds.get()));
+            arguments.addAll(ArrivalArguments.of(chunk, lots));
+            var reply = run(Script.ENTER, poolId, arguments.toArray());
+            ofDraw.addAll(reply.entries(0));
+            reply.replies(1).forEach(it -> replies.add(it.withEntryDecoded()));
         }
-        var reply = run(Script.ENTER, poolId, arguments.toArray());
-        return new Entered(reply.entries(0), reply.replies(1));
+        return new Entered(ofDraw, replies);
+    }
+
+    private static <T> List<List<T>> chunks(Collection<T> all) {
+        return all.stream().gather(Gatherers.<T>windowFixed(CHUNK)).toList();
+    }
+
+    /// Refuses and counts the entries whose people hold no place, if the pool is sold out.
+    ///
+    /// @return the indexes of the refused entries
+    public BitSet refuse(UUID poolId, List<BacklogEntry> backlog) {
+        var lines = new StringBuilder();
+        backlog.forEach(
+                it -> lines.append(it.person()).append('|').append(it.request()).append('\n'));
+        var reply = run(Script.REFUSE, poolId, lines);
+        var flags = reply.isEmpty() ? "" : reply.text(0);
+        var refused = new BitSet();
+        for (int i = 0; i < flags.length(); i++) {
+            refused.set(i, flags.charAt(i) == '1');
+        }
+        return refused;
     }
 
     /// Runs a lottery's draw that is due, if no arrival has started it or the last script did not
@@ -118,25 +142,6 @@ public class PoolScripts {
     @Nullable Instant watermarks(String key, Object... report) {
         var earliest = execute(Script.WATERMARKS, List.of(key), report);
         return earliest.isEmpty() ? null : ScriptReply.instant(earliest.getFirst().toString());
-    }
-
-    private static String json(Arrival.Line line) {
-        var units =
-                "{\"item\":"
-                        + line.item()
-                        + ",\"quantity\":"
-                        + line.quantity()
-                        + ",\"size\":"
-                        + line.size();
-        var wave = line.wave();
-        if (wave == null) {
-            return units + "}";
-        }
-        var kept =
-                wave.kept().stream()
-                        .map(it -> ScriptReply.micros(it.until()) + ":" + it.units())
-                        .collect(Collectors.joining(" "));
-        return units + ",\"per_person\":" + wave.perPerson() + ",\"kept\":\"" + kept + "\"}";
     }
 
     public ScriptReply status(UUID poolId, UUID person, String lot) {
@@ -157,9 +162,13 @@ public class PoolScripts {
     /// @param refused the entries that PostgreSQL refused. Redis treats a refused admission as not
     ///   stored until it has ended there, too, so it is never confirmed to a repeated request.
     public void stored(UUID poolId, List<StreamEntry> entries, Set<StreamEntry> refused) {
-        List<Object> arguments = new ArrayList<>();
         // An entry that was taken over can be in one commit twice.
-        for (var entry : new LinkedHashSet<>(entries)) {
+        chunks(new LinkedHashSet<>(entries)).forEach(chunk -> acknowledge(poolId, chunk, refused));
+    }
+
+    private void acknowledge(UUID poolId, List<StreamEntry> entries, Set<StreamEntry> refused) {
+        List<Object> arguments = new ArrayList<>();
+        for (var entry : entries) {
             if (entry.changes().isEmpty()) {
                 arguments.addAll(List.of("", 0, 0, 0, entry.id()));
             }
@@ -421,6 +430,7 @@ public class PoolScripts {
         LEAVE,
         READ,
         REBUILD,
+        REFUSE,
         RESTORE,
         RESTORE_LOTS,
         SERVE,

@@ -35,11 +35,21 @@ public record ScriptReply(UUID poolId, List<?> items) {
     }
 
     public boolean hasEntry(int i) {
-        return i < items.size() && items.get(i) instanceof List;
+        return i < items.size() && items.get(i) instanceof StreamEntry;
     }
 
     public StreamEntry entry(int i) {
-        return entry((List<?>) items.get(i));
+        return (StreamEntry) items.get(i);
+    }
+
+    /// Decodes the stream entry that a reply of `enter.lua` may have, for [#hasEntry] and [#entry].
+    ScriptReply withEntryDecoded() {
+        if (items.size() > 1 && items.get(1) instanceof List<?> entry) {
+            List<Object> decoded = new ArrayList<>(items);
+            decoded.set(1, entry(entry));
+            return new ScriptReply(poolId, decoded);
+        }
+        return this;
     }
 
     public List<StreamEntry> entries(int i) {
@@ -65,8 +75,10 @@ public record ScriptReply(UUID poolId, List<?> items) {
 
     /// Reads what the function `positions` of `pool.lua` wrote.
     public Map<Integer, Long> positions(int i) {
+        if (text(i).isEmpty()) {
+            return Map.of();
+        }
         return Stream.of(text(i).split(" ", -1))
-                .filter(it -> !it.isEmpty())
                 .map(it -> it.split(":", 2))
                 .collect(Collectors.toMap(it -> Integer.valueOf(it[0]), it -> Long.valueOf(it[1])));
     }

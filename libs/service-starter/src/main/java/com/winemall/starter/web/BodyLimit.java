@@ -20,6 +20,9 @@ public final class BodyLimit extends OncePerRequestFilter {
     /// The limit of a file that is imported. The gateway grants it only to staff.
     public static final int FILE_BYTES_MAX = 16 * 1024 * 1024;
 
+    /// The limit of the gateway's batches. Clients cannot reach those endpoints.
+    private static final int BATCH_BYTES_MAX = 2 * 1024 * 1024;
+
     private static final int BYTES_MAX = 256 * 1024;
     private static final Set<String> FILE_TYPES = Set.of("application/octet-stream", "text/csv");
 
@@ -35,7 +38,7 @@ public final class BodyLimit extends OncePerRequestFilter {
             throws ServletException, IOException {
         long length = request.getContentLengthLong();
         var type = typeOf(request);
-        int limit = FILE_TYPES.contains(type) ? FILE_BYTES_MAX : BYTES_MAX;
+        int limit = limitOf(request, type);
         if (length > limit) {
             answers.write(request, response, CommonProblem.PAYLOAD_TOO_LARGE, detail(limit));
         } else if (type.contains("*")) {
@@ -47,6 +50,13 @@ public final class BodyLimit extends OncePerRequestFilter {
         } else {
             chain.doFilter(length < 0 ? limited(request, limit) : request, response);
         }
+    }
+
+    private static int limitOf(HttpServletRequest request, String type) {
+        if (request.getRequestURI().startsWith("/batches/")) {
+            return BATCH_BYTES_MAX;
+        }
+        return FILE_TYPES.contains(type) ? FILE_BYTES_MAX : BYTES_MAX;
     }
 
     private static String typeOf(HttpServletRequest request) {

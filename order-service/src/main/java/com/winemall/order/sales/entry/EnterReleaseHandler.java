@@ -1,20 +1,20 @@
 package com.winemall.order.sales.entry;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.OrderId;
 import com.winemall.contracts.SaleId;
-import com.winemall.contracts.order.EntryDecided;
 import com.winemall.firstcome.admission.AdmissionService;
 import com.winemall.firstcome.pool.Admission;
 import com.winemall.firstcome.pool.AdmissionAttempt;
 import com.winemall.firstcome.pool.AdmissionResult;
 import com.winemall.firstcome.pool.Arrival;
+import com.winemall.firstcome.pool.BacklogEntry;
 import com.winemall.order.orders.Buyers;
 import com.winemall.order.orders.PackSizes;
 import com.winemall.order.sales.core.Sale;
 import com.winemall.order.sales.core.SaleStatus;
 import com.winemall.starter.IdGenerator;
 import java.time.Clock;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -34,7 +34,7 @@ public class EnterReleaseHandler {
     private final Buyers buyers;
     private final PackSizes packSizes;
     private final AdmissionService admissions;
-    private final EntryResults results;
+    private final EntryHistoryWriter history;
 
     private final IdGenerator ids;
     private final Clock clock;
@@ -43,13 +43,13 @@ public class EnterReleaseHandler {
             Buyers buyers,
             PackSizes packSizes,
             AdmissionService admissions,
-            EntryResults results,
+            EntryHistoryWriter history,
             IdGenerator ids,
             Clock clock) {
         this.buyers = buyers;
         this.packSizes = packSizes;
         this.admissions = admissions;
-        this.results = results;
+        this.history = history;
 
         this.ids = ids;
         this.clock = clock;
@@ -72,6 +72,23 @@ public class EnterReleaseHandler {
                                         .<AdmissionAttempt>map(AdmissionAttempt.Decided::new)
                                         .map(CompletableFuture::completedFuture))
                 .toList();
+    }
+
+    /// Refuses the customers who hold no place if the release is sold out, and adds them to the
+    /// entry history.
+    ///
+    /// @return the indexes of the refused entries
+    public BitSet refuseIfSoldOut(SaleId release, List<BacklogEntry> backlog) {
+        var refused = admissions.refuseIfSoldOut(release.value(), backlog);
+        var now = clock.instant();
+        refused.stream()
+                .forEach(i ->
+                        history.add(
+                                release,
+                                new CustomerId(backlog.get(i).person()),
+                                EntryOutcome.SOLD_OUT,
+                                now));
+        return refused;
     }
 
     /// Tells which of these entries of one release go on to its pool.
@@ -127,7 +144,7 @@ public class EnterReleaseHandler {
                 return tooMany;
             }
             admissions.count(entry.sale().id().value(), INELIGIBLE);
-            results.publish(result(entry, EntryOutcome.INELIGIBLE, null));
+            recordRefusal(entry, EntryOutcome.INELIGIBLE);
             return Optional.empty();
         }
         return Optional.of(
@@ -176,13 +193,13 @@ public class EnterReleaseHandler {
                 item.waves().of(entry.eligibility()));
     }
 
-    /// Returns the answer for the customer, and publishes it for the history of entries.
+    /// Returns the result for the customer, and adds a refusal to the entry history.
     private AdmissionResult told(EnterSale entry, AdmissionResult decided) {
         var answer =
                 decided instanceof AdmissionResult.Closed ? answerBeforeTheEnd(entry) : decided;
-        var outcome = outcome(answer);
+        var outcome = refusalOf(answer);
         if (outcome != null) {
-            results.publish(result(entry, outcome, answer));
+            recordRefusal(entry, outcome);
         }
         return answer;
     }
@@ -211,29 +228,21 @@ public class EnterReleaseHandler {
                                         entry.acceptsFewer()));
     }
 
-    private EntryDecided result(
-            EnterSale entry, EntryOutcome outcome, @Nullable AdmissionResult answer) {
-        var admission =
-                answer instanceof AdmissionResult.Admitted admitted ? admitted.admission() : null;
-        return new EntryDecided(
-                entry.sale().id(),
-                entry.customerId(),
-                outcome.name(),
-                admission == null ? null : new OrderId(admission.reference()),
-                admission == null ? null : admission.number(),
-                clock.instant());
+    private void recordRefusal(EnterSale entry, EntryOutcome outcome) {
+        history.add(entry.sale().id(), entry.customerId(), outcome, clock.instant());
     }
 
-    /// The result to publish; null if the request changed nothing.
-    private static @Nullable EntryOutcome outcome(AdmissionResult answer) {
+    /// Returns null unless the history lists this refusal. [ReleaseAdmissions] records admissions
+    /// and waitlist places, because those are stored even if their request fails.
+    private static @Nullable EntryOutcome refusalOf(AdmissionResult answer) {
         return switch (answer) {
-            case AdmissionResult.Admitted(_, _, var again) -> again ? null : EntryOutcome.ADMITTED;
-            case AdmissionResult.Waiting(_, var again) -> again ? null : EntryOutcome.WAITING;
             case AdmissionResult.AlreadyIn _ -> EntryOutcome.ALREADY_ENTERED;
             case AdmissionResult.SoldOut _ -> EntryOutcome.SOLD_OUT;
             case AdmissionResult.NotOpen _, AdmissionResult.Paused _ -> EntryOutcome.EVENT_NOT_OPEN;
             case AdmissionResult.Closed _ -> EntryOutcome.EVENT_CLOSED;
-            case AdmissionResult.InWaitingRoom _,
+            case AdmissionResult.Admitted _,
+                    AdmissionResult.Waiting _,
+                    AdmissionResult.InWaitingRoom _,
                     AdmissionResult.InLottery _,
                     AdmissionResult.TooMany _,
                     AdmissionResult.BelowMinimum _,

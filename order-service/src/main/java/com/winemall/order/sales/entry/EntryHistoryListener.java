@@ -6,8 +6,8 @@ import com.winemall.starter.messaging.BatchListener;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
-/// Stores the results of entries. Even a rush causes only one insert every 200 ms; results that
-/// arrive faster wait in Kafka until the rush is over.
+/// Stores the entry results that instances of versions 1.0 and 1.1 have published, during and after
+/// a rolling upgrade. Later versions write the history directly.
 @Component
 class EntryHistoryListener extends BatchListener<EntryDecided> {
 

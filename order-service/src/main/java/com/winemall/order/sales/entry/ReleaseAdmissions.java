@@ -60,7 +60,8 @@ class ReleaseAdmissions implements PoolOwner {
     private final Buyers buyers;
     private final OrderBatches orders;
     private final LostOrders lostOrders;
-    private final EntryResults results;
+    private final EntryHistory history;
+    private final EntryHistoryWriter historyWriter;
     private final LiveBroadcast broadcast;
     private final Outbox outbox;
 
@@ -74,7 +75,8 @@ class ReleaseAdmissions implements PoolOwner {
             Buyers buyers,
             OrderBatches orders,
             LostOrders lostOrders,
-            EntryResults results,
+            EntryHistory history,
+            EntryHistoryWriter historyWriter,
             LiveBroadcast broadcast,
             Outbox outbox,
             Clock clock) {
@@ -87,7 +89,8 @@ class ReleaseAdmissions implements PoolOwner {
         this.buyers = buyers;
         this.orders = orders;
         this.lostOrders = lostOrders;
-        this.results = results;
+        this.history = history;
+        this.historyWriter = historyWriter;
         this.broadcast = broadcast;
         this.outbox = outbox;
 
@@ -104,16 +107,13 @@ class ReleaseAdmissions implements PoolOwner {
                         .collect(Collectors.toMap(it -> it, _ -> "FORMER_CUSTOMER"));
         var admissions = all.stream().filter(it -> !refused.containsKey(it)).toList();
         var now = clock.instant();
-        orders.place(
-                Admission.byReference(admissions).stream()
-                        .map(lines -> order(lines, now))
-                        .toList());
+        var byOrder = Admission.byReference(admissions);
+        orders.place(byOrder.stream().map(lines -> order(lines, now)).toList());
+        history.add(byOrder.stream().map(lines -> admission(lines.getFirst(), now)).toList());
         // Only customers from the waitlist are notified. The others were admitted at once, and got
         // the result in the HTTP response.
         var served = admissions.stream().filter(Admission::fromWaitlist).toList();
         tell(served, "ADMITTED", now);
-        AfterCommit.run(
-                () -> served.forEach(admission -> results.publish(admission(admission, now))));
         return refused;
     }
 
@@ -140,6 +140,14 @@ class ReleaseAdmissions implements PoolOwner {
                 EntryOutcome.ADMITTED.name(),
                 new OrderId(admission.reference()),
                 admission.number(),
+                now);
+    }
+
+    private void recordWaiting(WaitlistPosition place, Instant now) {
+        historyWriter.add(
+                new SaleId(place.poolId()),
+                new CustomerId(place.person()),
+                EntryOutcome.WAITING,
                 now);
     }
 
@@ -177,6 +185,7 @@ class ReleaseAdmissions implements PoolOwner {
                                                 Comparator.comparingLong(
                                                         WaitlistPosition::position)),
                                         LinkedHashMap::new));
+        AfterCommit.run(() -> best.values().forEach(it -> recordWaiting(it, now)));
         outbox.addAfterRush(
                 best.values().stream()
                         .map(it ->

@@ -56,10 +56,7 @@ class EntryAnswers {
                                                     .waves()
                                                     .perCustomer(eligibility)),
                             Map.of("orderId", admission.reference()));
-            case AdmissionResult.SoldOut _ ->
-                    throw new ProblemException(
-                            SaleProblem.SOLD_OUT,
-                            "Unpaid units become available again; try again later");
+            case AdmissionResult.SoldOut _ -> throw soldOut();
             case AdmissionResult.NotOpen _ -> {
                 var opensAt = release.waves().opensTo(eligibility);
                 throw new ProblemException(
@@ -134,6 +131,11 @@ class EntryAnswers {
             }
         }
         return items;
+    }
+
+    static ProblemException soldOut() {
+        return new ProblemException(
+                SaleProblem.SOLD_OUT, "Unpaid units become available again; try again later");
     }
 
     static ProblemException notReady() {

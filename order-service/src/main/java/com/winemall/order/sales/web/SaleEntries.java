@@ -6,6 +6,8 @@ import com.winemall.contracts.SaleId;
 import com.winemall.firstcome.batches.BatchedEntry;
 import com.winemall.firstcome.batches.EntryApi;
 import com.winemall.firstcome.pool.AdmissionAttempt;
+import com.winemall.firstcome.pool.AdmissionResult;
+import com.winemall.firstcome.pool.BacklogEntry;
 import com.winemall.order.sales.StaffDecisions;
 import com.winemall.order.sales.core.Eligibility;
 import com.winemall.order.sales.core.Offer;
@@ -21,6 +23,7 @@ import com.winemall.starter.security.age.AgeCheck;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;
 import java.time.Instant;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +38,8 @@ import tools.jackson.databind.json.JsonMapper;
 /// Checks and answers all entries to sales.
 @Component
 class SaleEntries implements EntryApi<EnterSale> {
+
+    private static final Decision SOLD_OUT = new Decision.SoldOut(EntryAnswers.soldOut());
 
     private final BallotActions ballots;
     private final AllocationActions allocations;
@@ -181,13 +186,31 @@ class SaleEntries implements EntryApi<EnterSale> {
         return entry.sale().isRelease();
     }
 
+    /// Until the last tier has opened, the response depends on each customer's tier.
+    @Override
+    public boolean refusesInBulk(EnterSale entry) {
+        var plan = entry.sale().plan();
+        var arrivedAt = entry.arrivedAt();
+        return entry.sale().isRelease()
+                && !plan.hasWaitlist()
+                && (plan.tiers().isEmpty()
+                        || (arrivedAt != null
+                                && arrivedAt.isAfter(plan.tiers().getLast().opensAt())));
+    }
+
+    @Override
+    public BitSet refuseBacklog(UUID poolId, List<BacklogEntry> backlog) {
+        return entering.refuseIfSoldOut(new SaleId(poolId), backlog);
+    }
+
     private List<CompletableFuture<Decision>> enterRelease(UUID poolId, List<EnterSale> entries) {
         var attempts = entering.handleAll(new SaleId(poolId), entries).iterator();
         return entries.stream()
                 .map(entry ->
                         attempts.next()
                                 .map(attempt -> attempt.thenApply(it -> decision(entry, it)))
-                                .orElseGet(() -> completedFuture(Decision.refusal(ineligible()))))
+                                .orElseGet(
+                                        () -> completedFuture(new Decision.Refusal(ineligible()))))
                 .toList();
     }
 
@@ -195,6 +218,7 @@ class SaleEntries implements EntryApi<EnterSale> {
         return switch (attempt) {
             case AdmissionAttempt.Again(var after, var waitsFor) ->
                     new Decision.Again(after, waitsFor);
+            case AdmissionAttempt.Decided(AdmissionResult.SoldOut _) -> SOLD_OUT;
             case AdmissionAttempt.Decided(var result) ->
                     new Decision.Answer(
                             () -> answers.of(entry.offer(), result, entry.eligibility()));

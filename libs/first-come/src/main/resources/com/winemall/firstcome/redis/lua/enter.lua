@@ -1,14 +1,43 @@
 -- Decides about arrivals, in their order. Returns the entries of a draw that was due, and a reply for each
 -- arrival. docs/admission-log.md has the rules.
 local writer, steps_left, watermark = ARGV[1], tonumber(ARGV[2]), tonumber(ARGV[3]) or math.huge
-local FIELDS = { 'person', 'lot', 'reference', 'request', 'minimum', 'accepts_fewer', 'ticket', 'new_ticket',
-  -- When it reached the gateway, and how long before an opening it takes part in the lottery.
-  'at', 'window',
+local ticket_seed, terms_count = ARGV[4], tonumber(ARGV[5]) or 0
+
+-- Most arrivals of a crowd ask for the same, so each distinct set of terms is sent once, as these arguments.
+local TERMS = { 'minimum', 'accepts_fewer', 'ticket',
+  -- How long before an opening the arrival takes part in the lottery.
+  'window',
   -- This person's opening, only in a pool that opens in waves.
   'opens',
   -- JSON with `item`, `quantity` and `size` for each item. With waves, a line also has this person's limit
   -- `per_person`, and the units that are `kept` for later waves, as 'until:units' in the order of their times.
   'lines' }
+
+-- Each remaining argument is an arrival: 'terms|person|lot|reference|at|request'. `terms` is an index from 1, and `at`
+-- is when the arrival reached the gateway.
+local function read_arrivals()
+  local all_terms, arrivals, next_argument = {}, {}, 6
+  for i = 1, terms_count do
+    local terms = {}
+    for _, name in ipairs(TERMS) do
+      terms[name], next_argument = ARGV[next_argument], next_argument + 1
+    end
+    -- The arrivals share these lines. A draw changes only its own copies.
+    terms.lines = cjson.decode(terms.lines)
+    all_terms[tostring(i)] = terms
+  end
+  for i = next_argument, #ARGV do
+    local index, person, lot, reference, at, request = string.match(ARGV[i], '^(%d+)|([^|]*)|([^|]*)|([^|]*)|(%d*)|(.*)$')
+    local terms = all_terms[index]
+    arrivals[#arrivals + 1] = { person = person, lot = lot, reference = reference, at = at, request = request,
+      minimum = terms.minimum, accepts_fewer = terms.accepts_fewer, ticket = terms.ticket, window = terms.window,
+      opens = terms.opens, lines = terms.lines }
+  end
+  return arrivals
+end
+
+-- Deciding about these people of the batch needs no lookup, so a refusal costs no Redis command.
+local newcomers = {}
 
 -- A caller waits for a draw that is at most this many microseconds away.
 local JUST_BEFORE = 1000000
@@ -214,9 +243,9 @@ local function reply_of_waiting_room(arrival)
     local too_many = due > clock
     local at = too_many and due + CALLED_AHEAD or number('lastTurn')
     if at > clock then
-      slot = { at = at, ticket = arrival.new_ticket }
+      slot = { at = at, ticket = redis.sha1hex(person .. ticket_seed) }
       set('lastTurn', digits(at))
-      redis.call('HSET', ROOM, person, string.format('%.0f|%s', at, arrival.new_ticket))
+      redis.call('HSET', ROOM, person, string.format('%.0f|%s', at, slot.ticket))
     end
     if too_many then
       count('queued')
@@ -307,6 +336,7 @@ end
 -- Admits the person to the `granted` units, and to the waitlists of the lines `to_waitlist`.
 local function give_places(arrival, own, granted, to_waitlist)
   local person, admissions = arrival.person, {}
+  newcomers[person] = nil
   redis.call('SREM', UNTOLD, person)
   last_arrival = math.max(last_arrival, now)
   for i, grant in ipairs(granted) do
@@ -386,12 +416,14 @@ local function decide(arrival)
   if opens > now then
     return reply_over_limit(arrival, asked) or join_lottery(arrival, {}, opens)
   end
-  local own = admissions_of(arrival.person)
-  return reply_again(arrival, asked, own) or reply_of_pause(arrival, asked) or reply_over_limit(arrival, asked)
-    or decide_lines(arrival, asked, own)
+  local is_known = not newcomers[arrival.person]
+  local own = is_known and admissions_of(arrival.person) or {}
+  return is_known and reply_again(arrival, asked, own) or reply_of_pause(arrival, asked)
+    or reply_over_limit(arrival, asked) or decide_lines(arrival, asked, own)
 end
 
 local entries_of_draw = {}
+assigns_entries_at_end = true
 
 -- Decides about the lowest lot, as of its opening.
 local function draw_next_lot()
@@ -484,15 +516,11 @@ if is_ready then
   draw()
 end
 
--- Most arrivals of a crowd ask for the same, so they share their lines. A draw changes only its own copies.
-local replies, decoded = {}, {}
-for at = 4, #ARGV, #FIELDS do
-  local arrival = {}
-  for i, name in ipairs(FIELDS) do
-    arrival[name] = ARGV[at + i - 1]
-  end
-  decoded[arrival.lines] = decoded[arrival.lines] or cjson.decode(arrival.lines)
-  arrival.lines = decoded[arrival.lines]
+local arrivals, replies = read_arrivals(), {}
+if is_ready then
+  newcomers = newcomers_among(arrivals)
+end
+for _, arrival in ipairs(arrivals) do
   local reply
   if is_ready then
     reply = reply_to(arrival)
@@ -513,4 +541,5 @@ end
 for counter, times in pairs(counts) do
   count(counter, times)
 end
+assign_entries(writer)
 return { entries_of_draw, replies }

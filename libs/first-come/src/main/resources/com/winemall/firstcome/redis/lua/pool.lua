@@ -216,6 +216,33 @@ local function admissions_of(person, request)
   return found
 end
 
+-- `unpack` returns at most 8,000 values.
+local LOOKUPS_MAX = 2000
+
+-- Returns the set of people who have no admission, and had none for the `request` of their arrival.
+local function newcomers_among(arrivals)
+  local newcomers = {}
+  for _, arrival in ipairs(arrivals) do
+    newcomers[arrival.person] = true
+  end
+  for _, item in ipairs(items()) do
+    for offset = 0, #arrivals - 1, LOOKUPS_MAX do
+      local people, requests = {}, {}
+      for i = 1, math.min(LOOKUPS_MAX, #arrivals - offset) do
+        people[i] = of(item, arrivals[offset + i].person)
+        requests[i] = people[i] .. '|' .. arrivals[offset + i].request
+      end
+      local last, earlier = redis.call('HMGET', PEOPLE, unpack(people)), redis.call('HMGET', ANSWERS, unpack(requests))
+      for i = 1, #people do
+        if last[i] or earlier[i] then
+          newcomers[arrivals[offset + i].person] = nil
+        end
+      end
+    end
+  end
+  return newcomers
+end
+
 -- Closing an item empties its waitlist, and leaves the admissions in PEOPLE as they are.
 local function waits(admission)
   return admission and (admission.state == 'W' or admission.state == 'w') and is_open(admission.item)
@@ -265,11 +292,25 @@ local function queued(slot, at)
   return 'QUEUED', math.max(1, before), slot.ticket, math.max(1, seconds)
 end
 
--- Appends an entry to the stream and assigns it to the calling instance. It stays pending until it is
--- stored, or until another instance takes it over.
+-- A script that appends hundreds of entries sets this, and calls `assign_entries` once.
+local assigns_entries_at_end = false
+local has_unassigned_entries = false
+
+-- Assigns the new entries to the calling instance. Each stays pending until it is stored, or until another instance
+-- takes it over.
+local function assign_entries(writer)
+  if has_unassigned_entries then
+    redis.call('XREADGROUP', 'GROUP', GROUP, writer, 'STREAMS', ENTRIES, '>')
+    has_unassigned_entries = false
+  end
+end
+
 local function append_entry(writer, entry)
   local id = redis.call('XADD', ENTRIES, '*', unpack(entry))
-  redis.call('XREADGROUP', 'GROUP', GROUP, writer, 'COUNT', 1, 'STREAMS', ENTRIES, '>')
+  has_unassigned_entries = true
+  if not assigns_entries_at_end then
+    assign_entries(writer)
+  end
   return { id, entry }
 end
 

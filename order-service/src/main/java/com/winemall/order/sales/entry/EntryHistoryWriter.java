@@ -1,68 +1,64 @@
 package com.winemall.order.sales.entry;
 
-import com.winemall.contracts.Topics;
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.SaleId;
 import com.winemall.contracts.order.EntryDecided;
-import com.winemall.starter.IdGenerator;
+import com.winemall.firstcome.admission.EntryWriter;
+import com.winemall.starter.Outage;
 import com.winemall.starter.Worker;
-import com.winemall.starter.messaging.MessagePublisher;
-import com.winemall.starter.messaging.MessagesNotSent;
-import com.winemall.starter.messaging.Outgoing;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
-/// Publishes the results of entries, admitted or refused, in batches from a queue. No order depends
-/// on them: results that do not fit the queue, or that Kafka does not take, are counted and
-/// dropped.
+/// Adds refusals and waitlist places to the [EntryHistory] in the background (write-behind), with
+/// one statement for all that are queued. It retries while the database is slow or down. No order
+/// depends on these rows: results that do not fit the queue are counted and dropped.
 @Component
-class EntryResults extends Worker {
+class EntryHistoryWriter extends Worker {
 
-    private static final Logger log = LoggerFactory.getLogger(EntryResults.class);
+    private static final Logger log = LoggerFactory.getLogger(EntryHistoryWriter.class);
 
-    /// Results are collected for this long, because each request to Kafka costs as much as dozens
-    /// of results.
+    /// Results are collected for this long, because each commit costs as much as dozens of rows.
     private static final Duration LINGER = Duration.ofMillis(200);
 
-    private static final int QUEUE_MAX = 50_000;
-    private static final int BATCH_MAX = 1_000;
+    private static final int QUEUE_MAX = 100_000;
+    private static final int BATCH_MAX = 10_000;
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
-    private final MessagePublisher publisher;
-    private final IdGenerator ids;
+    private final EntryHistory history;
     private final BlockingQueue<EntryDecided> queue = new ArrayBlockingQueue<>(QUEUE_MAX);
     private final LongAdder overflowed = new LongAdder();
     private final Counter dropped;
 
-    EntryResults(MessagePublisher publisher, IdGenerator ids, MeterRegistry meters) {
+    EntryHistoryWriter(EntryHistory history, MeterRegistry meters) {
         super("entry-results");
-        this.publisher = publisher;
-        this.ids = ids;
+        this.history = history;
         this.dropped =
                 Counter.builder("winemall.event.results.dropped")
-                        .description("entry results that were not sent")
+                        .description("entry results that were not stored")
                         .register(meters);
         meters.gaugeCollectionSize("winemall.event.results.waiting", List.of(), queue);
     }
 
     /// Queues a result without blocking. If the queue is full, the result is dropped.
-    void publish(EntryDecided result) {
-        if (!queue.offer(result)) {
+    void add(SaleId release, CustomerId customer, EntryOutcome outcome, Instant at) {
+        if (!queue.offer(new EntryDecided(release, customer, outcome.name(), null, null, at))) {
             overflowed.increment();
         }
     }
 
     @Override
-    protected void work() {
+    protected void work() throws InterruptedException {
         List<EntryDecided> batch = new ArrayList<>();
         while (isRunning() || !queue.isEmpty()) {
             try {
@@ -73,7 +69,7 @@ class EntryResults extends Worker {
                         LockSupport.parkNanos(LINGER.toNanos());
                     }
                     queue.drainTo(batch, BATCH_MAX - 1);
-                    send(batch);
+                    store(batch);
                 }
                 drop(overflowed.sumThenReset(), "queue full");
             } finally {
@@ -82,20 +78,27 @@ class EntryResults extends Worker {
         }
     }
 
-    private void send(List<EntryDecided> batch) {
-        try {
-            publisher.sendAndAwait(
-                    batch.stream()
-                            .map(result ->
-                                    Outgoing.to(
-                                            Topics.ORDER_ENTRIES, ids.next().toString(), result))
-                            .toList());
-        } catch (MessagesNotSent e) {
-            drop(batch.size(), e.getMessage());
+    private void store(List<EntryDecided> batch) throws InterruptedException {
+        var delays = Outage.backOff().start();
+        while (true) {
+            try {
+                history.add(batch);
+                return;
+            } catch (RuntimeException e) {
+                if (!isRunning() || !EntryWriter.isOutage(e)) {
+                    drop(batch.size(), e.toString());
+                    return;
+                }
+                log.atWarn()
+                        .addKeyValue("results", batch.size())
+                        .addKeyValue("reason", e.toString())
+                        .log("entry results not stored; will be retried");
+                Thread.sleep(delays.nextBackOff());
+            }
         }
     }
 
-    private void drop(long count, @Nullable String reason) {
+    private void drop(long count, String reason) {
         if (count > 0) {
             dropped.increment((double) count);
             log.atWarn()
@@ -105,7 +108,7 @@ class EntryResults extends Worker {
         }
     }
 
-    /// Drops what is not sent within a few seconds.
+    /// Drops what is not stored within a few seconds.
     @Override
     public void stop() {
         if (!stopWithin(STOP_TIMEOUT)) {

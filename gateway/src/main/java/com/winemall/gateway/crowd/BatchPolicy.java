@@ -1,0 +1,60 @@
+package com.winemall.gateway.crowd;
+
+import java.time.Duration;
+import org.springframework.http.HttpStatus;
+
+/// Decides from the service's last response how large the next batch of a queue is, and whether it
+/// lists its [Backlog]. It is not thread-safe: each sender thread has its own.
+final class BatchPolicy {
+
+    static final int ENTRIES_MAX = 1_300;
+
+    /// Once a release is sold out, an entry costs far less in the backlog than in the batch.
+    private static final int ENTRIES_WHEN_SOLD_OUT = 50;
+
+    /// With one more entry and the backlog, a batch is still within the services' limit of 2 MB.
+    private static final int BYTES_MAX = 1_100 * 1024;
+
+    /// Services before version 1.2 accept 256 kB.
+    private static final int LEGACY_BYTES_MAX = 230 * 1024;
+
+    private static final Duration LEGACY_PERIOD = Duration.ofSeconds(10);
+
+    private long legacyUntilNanos = System.nanoTime();
+    private boolean isLegacy;
+    private boolean isBacklogWanted;
+    private int entriesMax = ENTRIES_MAX;
+
+    boolean isFull(int entries, int bytes) {
+        return entries >= entriesMax || bytes > (isLegacy ? LEGACY_BYTES_MAX : BYTES_MAX);
+    }
+
+    boolean listsBacklog() {
+        return isBacklogWanted && !isLegacy;
+    }
+
+    /// Batches shrink after a refusal, and stay small while bulk refusals clear most of the queue.
+    ///
+    /// @param queued the number of entries that were behind the batch when it was sent
+    void onResponse(EntryBatches.Outcomes outcomes, int queued) {
+        var refused = outcomes.refusedBacklog();
+        isBacklogWanted = refused != null;
+        boolean isSoldOut =
+                refused != null
+                        && 2 * refused.cardinality() >= queued
+                        && outcomes.atOnce().getLast() instanceof EntryOutcome.Answered(var last)
+                        && last.status() == HttpStatus.CONFLICT.value();
+        entriesMax = isSoldOut ? ENTRIES_WHEN_SOLD_OUT : ENTRIES_MAX;
+        isLegacy = System.nanoTime() - legacyUntilNanos < 0;
+    }
+
+    /// Falls back to the limit of earlier versions, which a rolling upgrade has not replaced yet.
+    ///
+    /// @return false if the rejected batch was already that small
+    boolean shrink() {
+        boolean wasLarge = !isLegacy;
+        isLegacy = true;
+        legacyUntilNanos = System.nanoTime() + LEGACY_PERIOD.toNanos();
+        return wasLarge;
+    }
+}

@@ -1,0 +1,187 @@
+package com.winemall.gateway.crowd;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.winemall.gateway.crowd.EntryBatches.Outcomes;
+import com.winemall.gateway.crowd.EntryQueue.Waiting;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import reactor.core.publisher.Mono;
+import tools.jackson.databind.json.JsonMapper;
+
+/// The test plays the service: each batch waits until the test has responded to it.
+@Timeout(60)
+class EntryQueueTest {
+
+    private static final EntryOutcome ADMITTED = response(201);
+    private static final EntryOutcome SOLD_OUT = response(409);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+    private final BlockingQueue<Call> calls = new LinkedBlockingQueue<>();
+    private final EntryQueue queue =
+            new EntryQueue(PoolKind.SALE_EVENT, new ScriptedService(), Clock.systemUTC());
+
+    /// Holds the sender up, so that the test's entries gather in the queue.
+    private Call first;
+
+    @BeforeEach
+    void start() throws InterruptedException {
+        queue.start();
+        click("{}");
+        first = calls.take();
+    }
+
+    @AfterEach
+    void stop() {
+        queue.stop();
+    }
+
+    @Test
+    void one_round_trip_refuses_the_backlog_and_the_spared_entries_keep_their_order()
+            throws InterruptedException {
+        var crowd = crowd(10_000);
+        var otherBody = click("{\"quantity\":0}");
+        var winner = click("{}");
+        first.respond(ADMITTED, new BitSet());
+        var second = calls.take();
+        var late = click("{}");
+        var refused = new BitSet();
+        var items = second.backlog().items();
+        IntStream.range(0, items.size())
+                .filter(i -> !items.get(i).waiting().equals(winner))
+                .forEach(refused::set);
+
+        second.respond(SOLD_OUT, refused);
+
+        assertThat(calls.take().batch()).containsExactly(otherBody, winner, late);
+        assertThat(crowd).allMatch(it -> it.outcome().join().equals(SOLD_OUT));
+    }
+
+    @Test
+    void a_backlog_that_is_not_refused_comes_next_in_arrival_order() throws InterruptedException {
+        var crowd = crowd(BatchPolicy.ENTRIES_MAX + 100);
+        first.respond(ADMITTED, new BitSet());
+
+        calls.take().respond(SOLD_OUT, new BitSet());
+
+        assertThat(calls.take().batch())
+                .isEqualTo(crowd.subList(BatchPolicy.ENTRIES_MAX, crowd.size()));
+    }
+
+    @Test
+    void after_a_refusal_most_entries_travel_in_the_backlog() throws InterruptedException {
+        crowd(500);
+
+        first.respond(SOLD_OUT, new BitSet());
+
+        assertThat(calls.take().backlog().items()).hasSize(450);
+    }
+
+    @Test
+    void a_service_that_refuses_no_backlog_is_not_sent_one() throws InterruptedException {
+        crowd(BatchPolicy.ENTRIES_MAX + 1);
+
+        first.respond(ADMITTED, null);
+
+        assertThat(calls.take().backlog()).isEqualTo(Backlog.NONE);
+    }
+
+    @Test
+    void a_batch_that_an_earlier_version_rejects_as_too_large_is_retried_once_in_a_smaller_size()
+            throws InterruptedException {
+        var crowd = crowd(1_000);
+        first.respond(ADMITTED, new BitSet());
+
+        calls.take().rejectAsTooLarge();
+        var retry = calls.take();
+        retry.rejectAsTooLarge();
+
+        assertThat(retry.batch())
+                .hasSizeBetween(300, 400)
+                .isEqualTo(crowd.subList(0, retry.batch().size()));
+        assertThat(retry.backlog()).isEqualTo(Backlog.NONE);
+        assertThat(crowd.getFirst().outcome())
+                .succeedsWithin(TIMEOUT)
+                .isEqualTo(EntryOutcome.unavailable());
+    }
+
+    private List<Waiting> crowd(int size) {
+        return Stream.generate(() -> click("{}")).limit(size).toList();
+    }
+
+    private Waiting click(String body) {
+        var waiting =
+                queue.receive(
+                        new Entry(
+                                PoolKind.SALE_EVENT,
+                                "release",
+                                "t".repeat(550),
+                                body.getBytes(UTF_8),
+                                "key",
+                                null));
+        waiting.join(UUID.randomUUID().toString());
+        return waiting;
+    }
+
+    private static EntryOutcome response(int status) {
+        return new EntryOutcome.Answered(new EntryResponse(status, Map.of(), "{}"));
+    }
+
+    private record Call(
+            List<Waiting> batch, Backlog backlog, CompletableFuture<Optional<Outcomes>> response) {
+
+        void respond(EntryOutcome toAll, @Nullable BitSet refusedBacklog) {
+            response.complete(
+                    Optional.of(
+                            new Outcomes(
+                                    Collections.nCopies(batch.size(), toAll),
+                                    Mono.empty(),
+                                    refusedBacklog)));
+        }
+
+        void rejectAsTooLarge() {
+            response.complete(Optional.empty());
+        }
+    }
+
+    private final class ScriptedService extends EntryBatches {
+
+        ScriptedService() {
+            super(null, JsonMapper.shared(), new SimpleMeterRegistry());
+        }
+
+        @Override
+        Outcomes send(
+                PoolKind kind, List<Waiting> batch, Backlog backlog, @Nullable Instant watermark) {
+            var call = new Call(batch, backlog, new CompletableFuture<>());
+            calls.add(call);
+            return Mono.fromFuture(call.response())
+                    .block()
+                    .orElseThrow(BatchTooLargeException::new);
+        }
+
+        @Override
+        Mono<Void> report(PoolKind kind, Instant watermark) {
+            return Mono.empty();
+        }
+    }
+}
