@@ -4,7 +4,7 @@ spring:
   data.redis:
     port: 16379
     connect-timeout: 2s
-    # While Redis is down, requests to events fail fast with 503.
+    # For the probe of the connection. Commands wait longer (ADR 80).
     timeout: 1s
 server.port: 8083
 # It would warn for each invoice that it ignores the font's variants of letters.

@@ -31,10 +31,18 @@ import org.springframework.data.redis.core.script.RedisScript;
 ///
 /// A thread probes the connection and replaces it if the probe fails. This one rule covers a
 /// primary that has crashed, is silent or has become a replica, whether Redis runs alone, with
-/// Sentinel or in cluster mode. While no connection can be opened, commands fail at once.
+/// Sentinel or in cluster mode.
+///
+/// A probe that times out may only mean that Redis or this process is slow. Commands therefore keep
+/// waiting, and the connection stays in use until another one works or it has been silent for
+/// [#COMMAND_TIMEOUT]. Without a connection, commands fail at once.
 public class Redis implements SmartLifecycle {
 
     private static final Logger log = LoggerFactory.getLogger(Redis.class);
+
+    /// Shorter than the 15 s for which the gateway waits for a batch of entries. The setting
+    /// `spring.data.redis.timeout` applies only to probes and handshakes.
+    static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(10);
 
     private static final Duration PROBE_INTERVAL = Duration.ofMillis(500);
 
@@ -52,13 +60,19 @@ public class Redis implements SmartLifecycle {
                             + "|MISCONF|NOAUTH) ");
 
     private final LettuceConnectionFactory factory;
+    private final Duration commandTimeout;
     private volatile CountDownLatch firstAttempt = new CountDownLatch(1);
     private volatile @Nullable RedisConnection current;
     private volatile @Nullable Thread watchdog;
     private volatile boolean isUp;
 
     public Redis(LettuceConnectionFactory factory) {
+        this(factory, COMMAND_TIMEOUT);
+    }
+
+    Redis(LettuceConnectionFactory factory, Duration commandTimeout) {
         this.factory = factory;
+        this.commandTimeout = commandTimeout;
     }
 
     /// Returns whether every primary has accepted the last probe.
@@ -134,32 +148,37 @@ public class Redis implements SmartLifecycle {
     private void watch() {
         while (Thread.currentThread() == watchdog) {
             var old = current;
-            boolean works = old != null && report(old.probe());
-            if (old == null || !works || old.isOlderThan(LIFETIME)) {
-                reconnect(works);
+            if (old == null) {
+                reconnect(false);
+            } else {
+                var failure = old.probe();
+                if (!report(failure) || old.isOlderThan(LIFETIME)) {
+                    reconnect(failure.map(old::mayBeSlow).orElse(true));
+                }
             }
             firstAttempt.countDown();
             LockSupport.parkNanos(PROBE_INTERVAL.toNanos());
         }
     }
 
-    /// A working connection is given up only for another working one, because the sentinels may be
-    /// down while the primary is not. A failed connection is replaced even by one that fails its
-    /// probe, because the other shards of a cluster may still answer.
-    private void reconnect(boolean oldOneWorks) {
+    /// A working or slow connection is given up only for another working one, because the sentinels
+    /// may be down while the primary is not. A failed connection is replaced even by one that fails
+    /// its probe, because the other shards of a cluster may still answer.
+    private void reconnect(boolean oldOneIsUsable) {
         try {
-            var fresh = RedisConnection.open(factory.getRequiredNativeClient());
-            if (!oldOneWorks) {
+            var fresh = RedisConnection.open(factory.getRequiredNativeClient(), commandTimeout);
+            if (!oldOneIsUsable) {
                 use(fresh);
                 report(fresh.probe());
             } else if (fresh.probe().isEmpty()) {
                 use(fresh);
+                report(Optional.empty());
             } else {
                 fresh.retire();
             }
         } catch (RuntimeException e) {
             // No failure may end the watchdog, because nothing else would reconnect.
-            if (oldOneWorks) {
+            if (oldOneIsUsable) {
                 log.atDebug().setCause(e).log("Redis connection not renewed; keeping the old one");
             } else {
                 use(null);

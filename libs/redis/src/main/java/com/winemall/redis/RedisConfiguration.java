@@ -1,11 +1,13 @@
 package com.winemall.redis;
 
 import io.lettuce.core.ClientOptions.DisconnectedBehavior;
+import io.lettuce.core.TimeoutOptions;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import org.springframework.boot.data.redis.autoconfigure.LettuceClientOptionsBuilderCustomizer;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.annotation.Order;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 
 /// Provides [Redis] to an application that imports this class. Spring Boot builds the client from
@@ -25,6 +27,14 @@ public class RedisConfiguration {
         return options ->
                 options.autoReconnect(false)
                         .disconnectedBehavior(DisconnectedBehavior.REJECT_COMMANDS);
+    }
+
+    /// Lettuce would expire commands as early as a probe. An application's customizer runs later,
+    /// and can choose shorter timeouts.
+    @Bean
+    @Order(0)
+    LettuceClientOptionsBuilderCustomizer redisCommandTimeout() {
+        return options -> options.timeoutOptions(TimeoutOptions.enabled(Redis.COMMAND_TIMEOUT));
     }
 
     @Bean

@@ -4,6 +4,7 @@ import io.lettuce.core.AbstractRedisClient;
 import io.lettuce.core.LettuceFutures;
 import io.lettuce.core.RedisChannelHandler;
 import io.lettuce.core.RedisClient;
+import io.lettuce.core.RedisCommandTimeoutException;
 import io.lettuce.core.RedisException;
 import io.lettuce.core.RedisFuture;
 import io.lettuce.core.SetArgs;
@@ -16,23 +17,42 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
 /// A connection to the servers that were primaries when it was opened.
 ///
 /// @param probeKeys one key of each primary; none of them exists
+/// @param lastReplyNanos when all primaries last accepted a probe, however late
 record RedisConnection(
         StatefulConnection<String, String> lettuce,
         RedisClusterAsyncCommands<String, String> commands,
         List<String> probeKeys,
-        long openedNanos) {
+        Duration commandTimeout,
+        long openedNanos,
+        AtomicLong lastReplyNanos) {
 
     private static final String PROBE_KEY = "probe:";
 
+    private RedisConnection(
+            StatefulConnection<String, String> lettuce,
+            RedisClusterAsyncCommands<String, String> commands,
+            List<String> probeKeys,
+            Duration commandTimeout) {
+        this(
+                lettuce,
+                commands,
+                probeKeys,
+                commandTimeout,
+                System.nanoTime(),
+                new AtomicLong(System.nanoTime()));
+    }
+
     /// Finds the primaries anew: it resolves the address, asks the sentinels, or reads the topology
     /// of the cluster.
-    static RedisConnection open(AbstractRedisClient client) {
+    static RedisConnection open(AbstractRedisClient client, Duration commandTimeout) {
         if (client instanceof RedisClusterClient cluster) {
             cluster.refreshPartitions();
             var keys =
@@ -44,11 +64,11 @@ record RedisConnection(
                 throw new RedisException("no node of the cluster has slots");
             }
             var connection = cluster.connect();
-            return new RedisConnection(connection, connection.async(), keys, System.nanoTime());
+            return new RedisConnection(connection, connection.async(), keys, commandTimeout);
         }
         var connection = ((RedisClient) client).connect();
         return new RedisConnection(
-                connection, connection.async(), List.of(PROBE_KEY), System.nanoTime());
+                connection, connection.async(), List.of(PROBE_KEY), commandTimeout);
     }
 
     private static String probeKeyOf(RedisClusterNode node) {
@@ -65,23 +85,44 @@ record RedisConnection(
     /// @return empty if all of them have accepted it
     Optional<RuntimeException> probe() {
         try {
-            probeKeys.forEach(key -> await(commands.set(key, "", SetArgs.Builder.xx())));
+            var replies =
+                    probeKeys.stream()
+                            .map(key ->
+                                    commands.set(key, "", SetArgs.Builder.xx())
+                                            .toCompletableFuture())
+                            .toArray(CompletableFuture<?>[]::new);
+            var accepted =
+                    CompletableFuture.allOf(replies)
+                            .thenRun(() -> lastReplyNanos.set(System.nanoTime()));
+            // The probe is not cancelled, because a late reply shows that the server is alive.
+            if (!LettuceFutures.awaitAll(lettuce.getTimeout(), accepted)) {
+                return Optional.of(new RedisCommandTimeoutException("probe timed out"));
+            }
             return Optional.empty();
         } catch (RedisException | CancellationException e) {
             return Optional.of(e);
         }
     }
 
+    /// Whether slowness can explain the failure of a probe.
+    boolean mayBeSlow(RuntimeException failure) {
+        return failure instanceof RedisCommandTimeoutException && nanosUntilPresumedDead() > 0;
+    }
+
+    private long nanosUntilPresumedDead() {
+        return lastReplyNanos.get() + commandTimeout.toNanos() - System.nanoTime();
+    }
+
     <T> T await(RedisFuture<T> reply) {
-        return LettuceFutures.awaitOrCancel(
-                reply, lettuce.getTimeout().toNanos(), TimeUnit.NANOSECONDS);
+        return LettuceFutures.awaitOrCancel(reply, commandTimeout.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     boolean isOlderThan(Duration age) {
         return System.nanoTime() - openedNanos > age.toNanos();
     }
 
-    /// Closes the connection when the commands in progress have had their time.
+    /// Closes the connection when the commands in progress have had their time. The time for which
+    /// the server has been silent counts, so a dead primary does not hold them up after a failover.
     void retire() {
         lettuce.getResources()
                 .timer()
@@ -92,7 +133,7 @@ record RedisConnection(
                                 var _ = lettuce.closeAsync();
                             }
                         },
-                        lettuce.getTimeout().toNanos(),
+                        Math.max(lettuce.getTimeout().toNanos(), nanosUntilPresumedDead()),
                         TimeUnit.NANOSECONDS);
     }
 }

@@ -9,6 +9,7 @@ import com.winemall.embedded.FreePorts;
 import com.winemall.embedded.RedisServer;
 import com.winemall.test.TcpProxy;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AutoClose;
@@ -21,6 +22,7 @@ import org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfigurat
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.data.redis.RedisConnectionFailureException;
 import org.springframework.data.redis.RedisSystemException;
+import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.data.redis.core.script.RedisScript;
 
 /// Moves an address from one server to another. `ValkeyFailoverIT` has real replicas.
@@ -43,11 +45,39 @@ class RedisIT {
 
     @Test
     void a_silent_server_is_reported_and_left_and_its_unanswered_script_is_not_repeated() {
+        connected(
+                Duration.ofSeconds(1),
+                redis -> {
+                    address.silence();
+
+                    assertUnavailable(redis);
+                    assertFollows(redis);
+                });
+    }
+
+    @Test
+    void a_slow_server_fails_its_probe_but_no_command() {
+        connected(redis -> {
+            // Longer than a probe and the attempt to replace the connection.
+            redis.call(it -> it.clientPause(2_000));
+            var inFlight = redis.<Long>send(it -> it.incr("count"));
+
+            await().until(() -> !redis.isUp());
+
+            assertThat(count(redis)).isEqualTo(3);
+            assertThat(inFlight.toCompletableFuture().join()).isEqualTo(2);
+        });
+    }
+
+    @Test
+    void a_new_primary_is_followed_while_a_command_still_waits_for_the_silent_one() {
         connected(redis -> {
             address.silence();
+            var inFlight = redis.<Long>send(it -> it.incr("count"));
+            await().until(() -> !redis.isUp());
 
-            assertUnavailable(redis);
             assertFollows(redis);
+            assertThat(inFlight.toCompletableFuture()).isNotDone();
         });
     }
 
@@ -92,16 +122,30 @@ class RedisIT {
     }
 
     private void connected(Consumer<Redis> test) {
+        connected(Redis.COMMAND_TIMEOUT, test);
+    }
+
+    private void connected(Duration commandTimeout, Consumer<Redis> test) {
         new ApplicationContextRunner()
                 .withConfiguration(AutoConfigurations.of(DataRedisAutoConfiguration.class))
                 .withUserConfiguration(RedisConfiguration.class)
                 .withPropertyValues(
-                        "spring.data.redis.port=" + address.port(), "spring.data.redis.timeout=1s")
+                        "spring.data.redis.port=" + address.port(),
+                        "spring.data.redis.timeout=300ms")
                 .run(context -> {
-                    var redis = context.getBean(Redis.class);
-                    await().until(redis::isUp);
-                    assertThat(count(redis)).isOne();
-                    test.accept(redis);
+                    context.getBean(Redis.class).stop();
+                    var redis =
+                            new Redis(
+                                    context.getBean(LettuceConnectionFactory.class),
+                                    commandTimeout);
+                    redis.start();
+                    try {
+                        await().until(redis::isUp);
+                        assertThat(count(redis)).isOne();
+                        test.accept(redis);
+                    } finally {
+                        redis.stop();
+                    }
                 });
     }
 
