@@ -11880,7 +11880,7 @@ paths:
   /api/session/refresh:
     post:
       description: |-
-        This works like `POST /api/auth/refresh`, but with cookies. The refresh token that was used last is accepted for another 30 seconds.
+        This works like `POST /api/auth/refresh`, but with cookies. The refresh token that was used last is accepted for another 30 seconds. A retry with the same random `Idempotency-Key` header of 16 to 64 letters, digits or hyphens is accepted until the new token is used.
 
         **Roles:** none; the call needs no token.
 

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { Away, get, Refused } from "../../main/web/common/session";
 
-const renew = vi.fn<() => Response>();
+const renew = vi.fn<(key: string | null) => Response>();
 const answer = (status: number) => new Response("{}", { status, headers: { "Retry-After": "2" } });
 const RENEWED = "session=9999999999";
 
@@ -9,9 +9,9 @@ beforeEach(() => {
   vi.useFakeTimers();
   renew.mockReset();
   document.cookie = "session=1";
-  vi.stubGlobal("fetch", async (path: string) =>
+  vi.stubGlobal("fetch", async (path: string, init: RequestInit) =>
     path === "/api/session/refresh"
-      ? renew()
+      ? renew(new Headers(init.headers).get("Idempotency-Key"))
       : answer(path === "/api/closure" || document.cookie.includes(RENEWED) ? 200 : 401),
   );
 });
@@ -28,7 +28,7 @@ test.each([429, 500, 503])(
     expect(renew).toHaveBeenCalledOnce();
 
     await vi.runAllTimersAsync();
-    expect(renew).toHaveBeenCalledTimes(4);
+    expect(renew).toHaveBeenCalledTimes(40);
   },
 );
 
@@ -44,6 +44,18 @@ test("a failed renewal is repeated after Retry-After", async () => {
   await vi.advanceTimersByTimeAsync(1001);
   expect(renew).toHaveBeenCalledTimes(2);
   await expect(get("/api/users/me")).resolves.toEqual({});
+});
+
+test("retries share an idempotency key, and the next renewal has a new one", async () => {
+  renew.mockReturnValueOnce(answer(503)).mockReturnValue(answer(200));
+  await get("/api/closure");
+  await vi.runAllTimersAsync();
+  await get("/api/closure");
+
+  const [first, retry, next] = renew.mock.calls.flat();
+  expect(first).toMatch(/^[\w-]{16,64}$/);
+  expect(retry).toBe(first);
+  expect(next).not.toBe(first);
 });
 
 test("a login that has ended is no outage", async () => {

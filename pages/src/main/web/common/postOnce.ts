@@ -1,4 +1,5 @@
 import type { AnswerOf, BodyOf, NoOthers, PathFor } from "./apiPath";
+import { storedKey } from "./idempotencyKey";
 import { enter } from "./live";
 import { Away, failureOf, Refused, uncheckedCall, type Problem } from "./session";
 
@@ -54,10 +55,7 @@ async function once<T>(
   attempts?: number,
 ): Promise<T> {
   const name = `once:${path}`;
-  const content = JSON.stringify(body);
-  const [keptContent, keptKey] = JSON.parse(localStorage.getItem(name) ?? "[]") as string[];
-  const key = keptKey && keptContent === content ? keptKey : freshKey();
-  localStorage.setItem(name, JSON.stringify([content, key]));
+  const key = storedKey(name, JSON.stringify(body));
   try {
     const answer = await repeatWhileAway(() => send(key), attempts);
     // The key is kept during a lottery, because repeating the request with it fetches the result.
@@ -83,7 +81,3 @@ export async function repeatWhileAway<T>(send: () => Promise<T>, attempts = ATTE
     }
   }
 }
-
-/** `crypto.randomUUID` is missing on plain HTTP. */
-export const freshKey = () =>
-  Array.from(crypto.getRandomValues(new Uint32Array(4)), (part) => part.toString(36)).join("-");

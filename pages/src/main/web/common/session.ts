@@ -1,6 +1,7 @@
 import type { Api } from "./api";
 import type { AnswerOf, BodyOf, Method, NoOthers, PathFor } from "./apiPath";
 import { observe } from "./clock";
+import { storedKey } from "./idempotencyKey";
 import { createStore } from "./store";
 import { language } from "./language";
 
@@ -76,7 +77,10 @@ function expiry(): number | undefined {
 
 export const isLoggedIn = () => expiry() !== undefined;
 
-const REFRESH_REPEATS = 3;
+/** Enough for several minutes of overload. After that, the next request starts again. */
+const REFRESH_ATTEMPTS = 40;
+const REFRESH_BACKOFF_SECONDS_MAX = 5;
+const REFRESH_KEY = "once:refresh";
 
 /** Why the last refresh has failed, until the next one may be sent. */
 let refreshFailure: Away | undefined;
@@ -86,24 +90,26 @@ let refreshFailure: Away | undefined;
  * refresh token can be used only once.
  *
  * A failure is returned and not thrown, because much works without a new token. The request is then
- * repeated in the background: the shop may have spent the token, and accepts it for only 30 s more.
+ * retried in the background. The shop may have spent the token, so each retry has the same
+ * idempotency key, without which it would count as theft.
  */
-export async function refresh(
-  seen = expiry(),
-  repeats = REFRESH_REPEATS,
-): Promise<Away | undefined> {
+export async function refresh(seen = expiry(), attempt = 1): Promise<Away | undefined> {
   const refreshOnce = async () => {
     if (seen === undefined || seen !== expiry()) return undefined;
     if (refreshFailure) return refreshFailure;
-    const response = await send("POST", "/api/session/refresh" satisfies PathFor<"POST">).catch(
-      () => undefined,
-    );
-    if (response && response.status !== 429 && response.status < 500) return undefined;
+    const response = await send("POST", "/api/session/refresh" satisfies PathFor<"POST">, {
+      headers: { "Idempotency-Key": storedKey(REFRESH_KEY, `${seen}`) },
+    }).catch(() => undefined);
+    if (response && response.status !== 429 && response.status < 500) {
+      localStorage.removeItem(REFRESH_KEY);
+      return undefined;
+    }
 
-    const seconds = Number(response?.headers.get("Retry-After")) || 1;
+    const backoff = Math.min(attempt, REFRESH_BACKOFF_SECONDS_MAX);
+    const seconds = Math.max(backoff, Number(response?.headers.get("Retry-After")) || 0);
     const repeat = () => {
       refreshFailure = undefined;
-      if (repeats) void refresh(seen, repeats - 1);
+      if (attempt < REFRESH_ATTEMPTS) void refresh(seen, attempt + 1);
     };
     setTimeout(repeat, 1000 * (seconds + Math.random()));
     return (refreshFailure = new Away(seconds));

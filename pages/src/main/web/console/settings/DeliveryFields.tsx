@@ -2,7 +2,7 @@ import { useRef, useState } from "preact/hooks";
 import type { Api } from "../../common/api";
 import { Failure } from "../../common/Failure";
 import { Field, type Fields } from "../../common/Field";
-import { freshKey } from "../../common/postOnce";
+import { freshKey } from "../../common/idempotencyKey";
 import { amountOf, MoneyField } from "../MoneyField";
 import { text } from "../text";
 import bounds from "./bounds.json";

@@ -3,7 +3,7 @@ import { accountTexts, loginTexts } from "../../messages/later";
 import type { Api } from "../../common/api";
 import { Field, type Fields } from "../../common/Field";
 import { locale } from "../../common/language";
-import { freshKey } from "../../common/postOnce";
+import { freshKey } from "../../common/idempotencyKey";
 import { call, type Problem } from "../../common/session";
 import { AdvertisingConsent } from "./Advertising";
 import { signUpOrClaim } from "./ClaimPage";

@@ -59,6 +59,25 @@ class RenewalsIT {
     }
 
     @Test
+    void only_a_well_formed_idempotency_key_is_passed_on() {
+        for (var key : List.of("0123456789-abcdef", "short")) {
+            Client.of(port)
+                    .post(
+                            PATH,
+                            "Cookie",
+                            "refresh=r",
+                            "Sec-Fetch-Site",
+                            "same-origin",
+                            "Idempotency-Key",
+                            key);
+        }
+
+        assertThat(batches)
+                .extracting(batch -> batch.get(0).path("key").stringValueOpt().orElse("none"))
+                .containsExactly("0123456789-abcdef", "none");
+    }
+
+    @Test
     void an_address_has_a_rate_limit() {
         var responses = renewAtOnce(Client.of(port), 80);
 

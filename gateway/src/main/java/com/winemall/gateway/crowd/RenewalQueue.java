@@ -64,12 +64,14 @@ class RenewalQueue {
 
     /// Queues a renewal. If the result is cancelled before its turn, the token is not spent.
     ///
+    /// @param key the request's idempotency key
     /// @param place is closed when the queue has finished with the renewal, even if its client has
     ///   left earlier
     /// @return completes without a reply if user-service does not answer in time
-    CompletableFuture<Optional<Reply>> add(String token, boolean https, Quota.Lease place) {
+    CompletableFuture<Optional<Reply>> add(
+            String token, @Nullable String key, boolean https, Quota.Lease place) {
         var waiting =
-                new Waiting(token, https, System.nanoTime(), place, new CompletableFuture<>());
+                new Waiting(token, key, https, System.nanoTime(), place, new CompletableFuture<>());
         queue.add(waiting);
         if (queue.size() >= BATCH_MAX) {
             LockSupport.unpark(sender);
@@ -149,6 +151,7 @@ class RenewalQueue {
 
     private record Waiting(
             String token,
+            @Nullable String key,
             boolean https,
             long sinceNanos,
             Quota.Lease place,
@@ -159,7 +162,7 @@ class RenewalQueue {
         }
 
         Renewal renewal() {
-            return new Renewal(token, https, waited().toMillis());
+            return new Renewal(token, key, https, waited().toMillis());
         }
 
         void finish(@Nullable Reply answer) {
@@ -168,7 +171,7 @@ class RenewalQueue {
         }
     }
 
-    private record Renewal(String token, boolean https, long waitedMillis) {}
+    private record Renewal(String token, @Nullable String key, boolean https, long waitedMillis) {}
 
     /// The response that user-service has made for a browser.
     ///

@@ -15,6 +15,7 @@ import com.winemall.gateway.server.ProblemWriter;
 import com.winemall.gateway.server.Quota;
 import com.winemall.gateway.server.Quotas;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.MediaType;
@@ -31,6 +32,9 @@ class RenewalRoute implements DirectRoute {
 
     /// Only a cookie of this form gets into a batch, so that it cannot spoil the other renewals.
     private static final Pattern TOKEN = Pattern.compile("[\\w-]{1,64}");
+
+    /// Any other idempotency key is ignored, because a short one could be guessed.
+    private static final Pattern KEY = Pattern.compile("[\\w-]{16,64}");
 
     private final ProblemWriter problems;
     private final RenewalQueue queue;
@@ -70,9 +74,16 @@ class RenewalRoute implements DirectRoute {
             // user-service refuses the routed request, and clears the cookies.
             return exchange.passOn();
         }
-        return Mono.fromFuture(queue.add(token, exchange.isHttps(), places.take(client, 1)))
+        return Mono.fromFuture(
+                        queue.add(
+                                token, keyOf(exchange), exchange.isHttps(), places.take(client, 1)))
                 .flatMap(reply ->
                         reply.map(it -> send(it, exchange)).orElseGet(exchange::unavailable));
+    }
+
+    private static @Nullable String keyOf(NettyExchange exchange) {
+        var key = exchange.headers().getFirst("Idempotency-Key");
+        return key != null && KEY.matcher(key).matches() ? key : null;
     }
 
     private Mono<Void> send(Reply reply, NettyExchange exchange) {

@@ -68,7 +68,7 @@ class AuthController {
     @ProblemCodes({"401 BAD_CREDENTIALS", "401 REFRESH_REUSED"})
     @PostMapping("/refresh")
     TokenPair refresh(@Valid @RequestBody RefreshToken body) {
-        return renewals.renew(body.refreshToken(), false);
+        return renewals.renew(body.refreshToken(), false, null);
     }
 
     @Operation(

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
 
@@ -51,9 +52,10 @@ class RenewLoginsHandler {
     /// Renews one login.
     ///
     /// @param repeatable see [Use]
+    /// @param key see [Use]
     /// @throws ProblemException `BAD_CREDENTIALS` or `REFRESH_REUSED`
-    TokenPair renew(Secret refreshToken, boolean repeatable) {
-        return switch (renew(List.of(new Use(refreshToken, repeatable, Duration.ZERO)))
+    TokenPair renew(Secret refreshToken, boolean repeatable, @Nullable Secret key) {
+        return switch (renew(List.of(new Use(refreshToken, repeatable, Duration.ZERO, key)))
                 .getFirst()) {
             case Outcome.Issued(var tokens) -> tokens;
             case Outcome.Refused(var problem, var detail) ->

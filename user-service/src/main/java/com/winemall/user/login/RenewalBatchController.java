@@ -12,6 +12,7 @@ import jakarta.annotation.security.RolesAllowed;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.http.HttpStatus;
@@ -77,10 +78,11 @@ class RenewalBatchController {
 
     /// @param token from the browser's cookie
     /// @param waitedMillis since the request arrived at the gateway
-    record BatchedRenewal(Secret token, boolean https, long waitedMillis) {
+    /// @param key the request's `Idempotency-Key`
+    record BatchedRenewal(Secret token, boolean https, long waitedMillis, @Nullable Secret key) {
 
         Use use() {
-            return new Use(token, true, Duration.ofMillis(waitedMillis));
+            return new Use(token, true, Duration.ofMillis(waitedMillis), key);
         }
     }
 

@@ -3,6 +3,7 @@ package com.winemall.user.login;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
+import com.winemall.starter.web.idempotency.IdempotencyKey;
 import com.winemall.user.UserProblem;
 import com.winemall.user.session.Sessions;
 import io.swagger.v3.oas.annotations.Operation;
@@ -10,6 +11,7 @@ import jakarta.annotation.security.PermitAll;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import jakarta.validation.Valid;
+import java.util.Optional;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -74,6 +76,8 @@ class SessionController {
                     """
                     This works like `POST /api/auth/refresh`, but with cookies. The refresh token
                     that was used last is accepted for another 30 seconds.
+                    A retry with the same random `Idempotency-Key` header of 16 to 64 letters,
+                    digits or hyphens is accepted until the new token is used.
                     """)
     @PermitAll
     @ProblemCodes({"401 BAD_CREDENTIALS", "401 REFRESH_REUSED"})
@@ -83,7 +87,10 @@ class SessionController {
         try {
             var token =
                     SessionCookies.refreshToken(request).orElseThrow(SessionController::noLogin);
-            cookies.set(request, response, renewals.renew(new Secret(token), true));
+            var key =
+                    Optional.ofNullable(request.getHeader(IdempotencyKey.HEADER)).map(Secret::new);
+            cookies.set(
+                    request, response, renewals.renew(new Secret(token), true, key.orElse(null)));
         } catch (ProblemException refused) {
             SessionCookies.clear(request, response);
             throw refused;

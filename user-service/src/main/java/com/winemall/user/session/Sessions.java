@@ -21,6 +21,7 @@ import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -39,7 +40,7 @@ import org.springframework.web.context.request.ServletRequestAttributes;
 /// Logins, each kept alive by refresh tokens. A refresh token is used once: using it spends it and
 /// issues its successor. If a spent token is used again, one of the two users stole it; the whole
 /// login, a row of `refresh_family`, is then ended. [Revocations] lists each login that has ended,
-/// so its access tokens end with it.
+/// so its access tokens end with it. Only a browser's retry is no reuse; see [Use].
 @Component
 public class Sessions implements RetentionPolicyProvider {
 
@@ -121,7 +122,7 @@ public class Sessions implements RetentionPolicyProvider {
                                 .map(it -> successorOf(it.getKey()))
                                 .toList(),
                         "");
-        Map<Secret, Secret> exchanges = new HashMap<>();
+        Map<Secret, Exchange> exchanges = new HashMap<>();
         List<Renewal> renewals = new ArrayList<>();
         for (var use : uses) {
             var found = tokens.get(use.token());
@@ -134,14 +135,15 @@ public class Sessions implements RetentionPolicyProvider {
             } else if (found.endedBecause() != null || !found.expiresAt().isAfter(now)) {
                 renewals.add(found.refusal());
             } else {
-                boolean isFirst = exchanges.put(use.token(), successor) == null;
+                boolean isFirst =
+                        exchanges.putIfAbsent(use.token(), new Exchange(use, successor)) == null;
                 renewals.add(
                         isFirst || use.repeatable()
                                 ? found.renewedBy(successor, now)
                                 : reused(found));
             }
         }
-        exchange(exchanges, now);
+        exchange(List.copyOf(exchanges.values()), now);
         return renewals;
     }
 
@@ -307,7 +309,8 @@ and not exists (select from refresh_token where family_id = refresh_family.id)
         jdbc.sql(
                         """
                         select wanted.place, family.id, family.customer_id, family.ended_because,
-                               family.provider, family.created_at, token.spent_at, token.expires_at
+                               family.provider, family.created_at, token.spent_at, token.expires_at,
+                               token.spent_with_key
                         from unnest(:hashes::bytea[]) with ordinality wanted (token_hash, place)
                         join refresh_token token on token.token_hash = wanted.token_hash
                         join refresh_family family on family.id = token.family_id
@@ -322,23 +325,23 @@ and not exists (select from refresh_token where family_id = refresh_family.id)
     }
 
     /// Spends locked tokens, and stores the successor of each.
-    private void exchange(Map<Secret, Secret> successors, Instant now) {
-        var pairs = List.copyOf(successors.entrySet());
+    private void exchange(List<Exchange> exchanges, Instant now) {
         jdbc.sql(
                         """
                         with spent as (
                             update refresh_token token
-                            set spent_at = :now
-                            from unnest(:hashes::bytea[], :successors::bytea[])
-                                 used (token_hash, successor)
+                            set spent_at = :now, spent_with_key = used.key_hash
+                            from unnest(:hashes::bytea[], :successors::bytea[], :keys::text[])
+                                 used (token_hash, successor, key_hash)
                             where token.token_hash = used.token_hash
                             returning used.successor, token.family_id)
                         insert into refresh_token (token_hash, family_id, issued_at, expires_at)
                         select successor, family_id, :now, :expiresAt
                         from spent
                         """)
-                .param("hashes", SqlArrays.bytes(pairs, it -> hashOf(it.getKey())))
-                .param("successors", SqlArrays.bytes(pairs, it -> hashOf(it.getValue())))
+                .param("hashes", SqlArrays.bytes(exchanges, it -> hashOf(it.use().token())))
+                .param("successors", SqlArrays.bytes(exchanges, it -> hashOf(it.successor())))
+                .param("keys", SqlArrays.texts(exchanges, it -> it.use().keyHash()))
                 .param("now", utc(now))
                 .param("expiresAt", utc(now.plus(TOKEN_LIFETIME)))
                 .update();
@@ -374,7 +377,16 @@ and not exists (select from refresh_token where family_id = refresh_family.id)
     ///   for clients that did not receive the response
     /// @param waited how long the shop has kept the request waiting, which does not count towards
     ///   that while
-    public record Use(Secret token, boolean repeatable, Duration waited) {}
+    /// @param key the browser's idempotency key. A retry with the key that spent the token has no
+    ///   time limit, because a thief who has copied the cookie does not know that key
+    public record Use(Secret token, boolean repeatable, Duration waited, @Nullable Secret key) {
+
+        private @Nullable String keyHash() {
+            return key == null ? null : HexFormat.of().formatHex(hashOf(key));
+        }
+    }
+
+    private record Exchange(Use use, Secret successor) {}
 
     /// The result of using a refresh token.
     public sealed interface Renewal {
@@ -401,6 +413,7 @@ and not exists (select from refresh_token where family_id = refresh_family.id)
             @Nullable String provider,
             Instant createdAt,
             @Nullable Instant spentAt,
+            @Nullable String spentWithKey,
             Instant expiresAt) {
 
         static Found in(ResultSet row) throws SQLException {
@@ -413,17 +426,20 @@ and not exists (select from refresh_token where family_id = refresh_family.id)
                     row.getString("provider"),
                     row.getObject("created_at", OffsetDateTime.class).toInstant(),
                     spentAt == null ? null : spentAt.toInstant(),
+                    row.getString("spent_with_key"),
                     row.getObject("expires_at", OffsetDateTime.class).toInstant());
         }
 
         /// Whether this use only repeats the request that has spent the token.
         boolean isRepeatedBy(Use use, @Nullable Found successor, Instant now) {
+            boolean hasSameKey = spentWithKey != null && spentWithKey.equals(use.keyHash());
             return use.repeatable()
                     && endedBecause == null
                     && spentAt != null
-                    && spentAt.plus(REPEATABLE_FOR).isAfter(now.minus(use.waited()))
+                    && (hasSameKey || spentAt.plus(REPEATABLE_FOR).isAfter(now.minus(use.waited())))
                     && successor != null
-                    && successor.spentAt() == null;
+                    && successor.spentAt() == null
+                    && successor.expiresAt().isAfter(now);
         }
 
         Renewal refusal() {

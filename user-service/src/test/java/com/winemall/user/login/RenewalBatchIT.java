@@ -75,6 +75,42 @@ class RenewalBatchIT {
     }
 
     @Test
+    void a_retry_with_the_same_key_gets_the_same_successor_however_late_it_comes() {
+        var token = api.aMember().refreshToken();
+        var lost = renewWithKey("owner", token);
+        clock.advance(Duration.ofHours(1));
+
+        var retried = renewWithKey("owner", token);
+
+        assertThat(outcomes(retried)).containsExactly("204");
+        assertThat(successorIn(retried.get(0))).isEqualTo(successorIn(lost.get(0)));
+        assertThat(outcomes(renewWithKey("next", successorIn(retried.get(0)))))
+                .containsExactly("204");
+        assertThat(outcomes(renewWithKey("owner", token)))
+                .as("the successor has been used")
+                .containsExactly("401 REFRESH_REUSED");
+    }
+
+    @Test
+    void a_spent_token_with_another_key_or_none_ends_the_login() {
+        var anna = api.aMember();
+        var bert = api.aMember();
+        renewWithKey("thief", anna.refreshToken());
+        renewWithKey("owner", bert.refreshToken());
+        clock.advance(Duration.ofSeconds(30));
+
+        assertThat(outcomes(renewWithKey("owner", anna.refreshToken())))
+                .containsExactly("401 REFRESH_REUSED");
+        assertThat(outcomes(renew(0, List.of(bert.refreshToken()))))
+                .containsExactly("401 REFRESH_REUSED");
+
+        assertThat(api.isRevoked(anna.accessToken())).isTrue();
+        assertThat(outcomes(renewWithKey("owner", bert.refreshToken())))
+                .as("the key does not revive the login")
+                .containsExactly("401 REFRESH_REUSED");
+    }
+
+    @Test
     void batches_with_the_same_tokens_at_once_end_no_login() {
         var tokens = Stream.generate(() -> api.aMember().refreshToken()).limit(3).toList();
 
@@ -122,6 +158,14 @@ class RenewalBatchIT {
                 tokens.stream()
                         .map(it -> Map.of("token", it, "https", true, "waitedMillis", waitedMillis))
                         .toList();
+        return send(batch);
+    }
+
+    private JsonNode renewWithKey(String key, String token) {
+        return send(List.of(Map.of("token", token, "key", key, "https", true, "waitedMillis", 0)));
+    }
+
+    private JsonNode send(List<?> batch) {
         return api.post("/batches/renewals", batch, ServiceKeys.HEADER, TestTokens.SERVICE_KEY)
                 .json();
     }
@@ -153,6 +197,8 @@ class RenewalBatchIT {
     }
 
     private static List<Use> uses(List<String> tokens) {
-        return tokens.stream().map(it -> new Use(new Secret(it), false, Duration.ZERO)).toList();
+        return tokens.stream()
+                .map(it -> new Use(new Secret(it), false, Duration.ZERO, null))
+                .toList();
     }
 }

@@ -12,6 +12,7 @@ import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,8 @@ import tools.jackson.databind.json.JsonMapper;
 final class Visit {
 
     private static final int ATTEMPTS = 4;
+    private static final int REFRESH_ATTEMPTS = 40;
+    private static final int REFRESH_BACKOFF_SECONDS_MAX = 5;
     private static final int CHECKOUT_ATTEMPTS = 6;
     private static final int PAYMENT_ATTEMPTS = 10;
     private static final long LOGIN_PATIENCE = 120_000;
@@ -83,7 +86,8 @@ final class Visit {
         if (arrival != Arrival.WITH_PASSWORD) {
             assets.forEach(tab::get);
         }
-        long renewAgainAt = arrival == Arrival.REFRESHING ? renew() : 0;
+        var refreshKey = UUID.randomUUID().toString();
+        long renewAgainAt = arrival == Arrival.REFRESHING ? renew(refreshKey, 1) : 0;
         sale.answers().stream()
                 .filter(path -> !document.contains('"' + path + '"'))
                 .forEach(tab::get);
@@ -92,19 +96,19 @@ final class Visit {
         results.loads.addSince(began);
         tab.connect(List.of(sale.state(), "/api/closure"));
         for (int attempt = 1; renewAgainAt != 0; attempt++) {
-            if (attempt == ATTEMPTS) {
+            if (attempt == REFRESH_ATTEMPTS) {
                 throw new IllegalStateException("the login was not renewed");
             }
             tab.idleUntil(renewAgainAt);
-            renewAgainAt = renew();
+            renewAgainAt = renew(refreshKey, attempt + 1);
         }
     }
 
     /// Renews the login as `session.ts` does: after a failure, the page goes on without a token.
     ///
     /// @return when to repeat the request; 0 if it has succeeded
-    private long renew() {
-        var response = tab.send("POST", "/api/session/refresh", "", Map.of());
+    private long renew(String key, int attempt) {
+        var response = tab.send("POST", "/api/session/refresh", "", Map.of("Idempotency-Key", key));
         if (response.status() / 100 == 2) {
             return 0;
         }
@@ -113,7 +117,8 @@ final class Visit {
             throw new IllegalStateException(what);
         }
         results.setback(what);
-        return now() + 1000L * Math.max(1, response.retryAfter()) + between(0, 1000);
+        int backoff = Math.min(attempt, REFRESH_BACKOFF_SECONDS_MAX);
+        return now() + 1000L * Math.max(backoff, response.retryAfter()) + between(0, 1000);
     }
 
     private void logIn(Login login, List<String> assets) {
