@@ -11,17 +11,20 @@ import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
+import com.winemall.contracts.Topics;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.order.OrderEvent.OrderCancelRequested;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
 import com.winemall.contracts.order.OrderEvent.PaymentTimedOut;
 import com.winemall.order.orders.core.OrderTimes;
+import com.winemall.test.SlowConsumer;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntSupplier;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
@@ -250,6 +253,32 @@ class OrderingIT {
 
         saga.cancel(order, CancelReason.PAYMENT_TIMEOUT);
         await().until(() -> !isDue(order));
+    }
+
+    @Test
+    void consumer_lag_defers_a_resend_but_not_the_payment_deadline() {
+        try (var orchestrator =
+                new SlowConsumer("order-orchestrator.saga-events", Topics.ORDER_EVENTS)) {
+            orchestrator.joins();
+            var order = shop.timedOut();
+            saga.await(order, PaymentTimedOut.class);
+            IntSupplier sent =
+                    () ->
+                            saga.received(PaymentTimedOut.class, it -> it.orderId().equals(order))
+                                    .size();
+
+            TestClock.RUNNING.advance(OrderTimes.STANDARD.outcomeTimeout());
+            // The timer runs four times a second.
+            await().pollInSameThread()
+                    .during(Duration.ofSeconds(1))
+                    .until(() -> sent.getAsInt() == 1);
+
+            await().pollInSameThread()
+                    .until(() -> {
+                        orchestrator.catchesUp();
+                        return sent.getAsInt() > 1;
+                    });
+        }
     }
 
     // Cancelling.

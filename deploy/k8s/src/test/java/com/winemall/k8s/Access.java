@@ -64,6 +64,11 @@ final class Access implements Check {
         // but the owner of the settings consume it.
         add(needed, Topics.ORDER_SETTINGS.name(), "Describe", "Read");
         service.own().forEach(topic -> add(needed, topic, "Describe", "Read", "Write"));
+        if (service.name().equals("order-service")) {
+            // Its resends wait for the consumer lag of the whole saga.
+            add(needed, Topics.ORCHESTRATOR_REPLIES.name(), "Describe");
+            add(needed, Topics.COUPON_COMMANDS.name(), "Describe");
+        }
         return needed;
     }
 

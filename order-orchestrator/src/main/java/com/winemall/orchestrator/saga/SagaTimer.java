@@ -1,30 +1,42 @@
 package com.winemall.orchestrator.saga;
 
+import static com.winemall.starter.messaging.outbox.SagaConsumer.COUPONS;
+import static com.winemall.starter.messaging.outbox.SagaConsumer.EVENTS;
+import static com.winemall.starter.messaging.outbox.SagaConsumer.REPLIES;
+import static com.winemall.starter.messaging.outbox.SagaConsumer.STOCK;
+
 import com.winemall.orchestrator.saga.SagaMessage.Timeout;
 import com.winemall.starter.jobs.PollingJob;
 import com.winemall.starter.messaging.outbox.Outbox;
-import java.time.Clock;
+import com.winemall.starter.messaging.outbox.ResendWatermark;
+import com.winemall.starter.messaging.outbox.ResendWatermarkFactory;
+import com.winemall.starter.messaging.outbox.SagaConsumer;
+import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
-/// Handles sagas whose [Saga#dueAt] has passed.
+/// Handles sagas whose [Saga#dueAt] the [ResendWatermark] has passed.
 @Component
 class SagaTimer implements PollingJob {
 
     private static final Logger log = LoggerFactory.getLogger(SagaTimer.class);
 
+    /// The orchestrator's own consumers come first, because they send the commands.
+    private static final List<SagaConsumer> ROUTE =
+            List.of(EVENTS, REPLIES, STOCK, COUPONS, REPLIES);
+
     private final Sagas sagas;
     private final SagaHandler handler;
     private final Outbox outbox;
-    private final Clock clock;
+    private final ResendWatermark watermark;
 
-    SagaTimer(Sagas sagas, SagaHandler handler, Outbox outbox, Clock clock) {
+    SagaTimer(Sagas sagas, SagaHandler handler, Outbox outbox, ResendWatermarkFactory watermarks) {
         this.sagas = sagas;
         this.handler = handler;
         this.outbox = outbox;
-        this.clock = clock;
+        this.watermark = watermarks.along(ROUTE);
     }
 
     @Override
@@ -39,7 +51,7 @@ class SagaTimer implements PollingJob {
 
     @Override
     public int handleDue(int max) {
-        var due = sagas.lockDue(clock.instant(), max);
+        var due = sagas.lockDue(watermark.poll(), max);
         if (!due.isEmpty()) {
             log.atWarn().addKeyValue("sagas", due.size()).log("sagas timed out");
             outbox.add(

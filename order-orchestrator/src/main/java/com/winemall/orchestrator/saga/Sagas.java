@@ -14,8 +14,9 @@ public interface Sagas {
     /// missing in the result. Archived sagas are restored.
     Map<OrderId, Saga> lock(Set<OrderId> orders);
 
-    /// Locks sagas whose [Saga#dueAt] has passed, and skips those that are locked already.
-    Set<OrderId> lockDue(Instant now, int max);
+    /// Locks sagas whose [Saga#dueAt] is not after this time, and skips those that are locked
+    /// already.
+    Set<OrderId> lockDue(Instant dueBy, int max);
 
     /// @throws org.springframework.dao.ConcurrencyFailureException if another instance stored one
     ///   of them; a retry finds it

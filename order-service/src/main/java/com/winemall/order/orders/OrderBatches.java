@@ -16,6 +16,7 @@ import com.winemall.starter.database.commit.AfterCommit;
 import com.winemall.starter.messaging.Outgoing;
 import com.winemall.starter.messaging.outbox.Outbox;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -139,9 +140,10 @@ public class OrderBatches {
 
     /// Handles the orders that are due. It skips orders that another transaction has locked.
     ///
+    /// @param resendsDueBy see [Orders#lockDue]
     /// @return the orders that were due
-    public List<Order> handleDue(int max) {
-        var due = orders.lockDue(clock.instant(), max);
+    public List<Order> handleDue(Instant resendsDueBy, int max) {
+        var due = orders.lockDue(clock.instant(), resendsDueBy, max);
         return decide(
                 due,
                 batch -> {

@@ -1,7 +1,17 @@
 package com.winemall.order.orders;
 
+import static com.winemall.starter.messaging.outbox.SagaConsumer.COUPONS;
+import static com.winemall.starter.messaging.outbox.SagaConsumer.EVENTS;
+import static com.winemall.starter.messaging.outbox.SagaConsumer.OUTCOMES;
+import static com.winemall.starter.messaging.outbox.SagaConsumer.REPLIES;
+import static com.winemall.starter.messaging.outbox.SagaConsumer.STOCK;
+
 import com.winemall.order.orders.core.OrderStatus;
 import com.winemall.starter.jobs.PollingJob;
+import com.winemall.starter.messaging.outbox.ResendWatermark;
+import com.winemall.starter.messaging.outbox.ResendWatermarkFactory;
+import com.winemall.starter.messaging.outbox.SagaConsumer;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
@@ -12,10 +22,16 @@ class OrderTimer implements PollingJob {
 
     private static final Logger log = LoggerFactory.getLogger(OrderTimer.class);
 
-    private final OrderBatches batches;
+    /// From an order's event through the steps of its saga to the outcome.
+    private static final List<SagaConsumer> ROUTE =
+            List.of(EVENTS, STOCK, REPLIES, COUPONS, REPLIES, OUTCOMES);
 
-    OrderTimer(OrderBatches batches) {
+    private final OrderBatches batches;
+    private final ResendWatermark watermark;
+
+    OrderTimer(OrderBatches batches, ResendWatermarkFactory watermarks) {
         this.batches = batches;
+        this.watermark = watermarks.along(ROUTE);
     }
 
     @Override
@@ -30,7 +46,7 @@ class OrderTimer implements PollingJob {
 
     @Override
     public int handleDue(int max) {
-        var due = batches.handleDue(max);
+        var due = batches.handleDue(watermark.poll(), max);
         for (var order : due) {
             // An order that still waits for its customer has got more time.
             boolean waitsForCustomer =

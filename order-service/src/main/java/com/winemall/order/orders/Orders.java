@@ -32,7 +32,9 @@ public interface Orders {
     List<Order> inBox(OrderId boxId);
 
     /// Locks orders that are due, skipping those that another transaction has locked.
-    List<Order> lockDue(Instant now, int max);
+    ///
+    /// @param resendsDueBy replaces `now` for orders that wait for the saga and not for a customer
+    List<Order> lockDue(Instant now, Instant resendsDueBy, int max);
 
     /// Locks the payments of orders that are already locked. Payments need their own lock, because
     /// their leases and references change without the order's lock.

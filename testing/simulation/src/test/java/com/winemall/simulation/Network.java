@@ -3,6 +3,7 @@ package com.winemall.simulation;
 import static java.util.stream.Collectors.joining;
 
 import com.winemall.contracts.Message;
+import com.winemall.starter.messaging.outbox.ResendWatermark;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -24,6 +25,7 @@ final class Network {
     private final Instant troubleEnds;
     private final Consumer<Message> observers;
 
+    private final Duration watermarkLag;
     private Instant brokerDies = Instant.MAX;
     private Instant brokerIsBack = Instant.MAX;
     private Instant now;
@@ -41,6 +43,8 @@ final class Network {
         this.troubleEnds = start.plus(trouble);
         this.traced = traced;
         this.observers = observers;
+        this.watermarkLag =
+                happens(25) ? some((int) ResendWatermark.LAG_MAX.toMillis()) : Duration.ZERO;
     }
 
     /// The broker is down in between.
@@ -62,6 +66,11 @@ final class Network {
         if (traced) {
             trace.add(now + " " + Stream.of(words).map(String::valueOf).collect(joining(" ")));
         }
+    }
+
+    /// How far consumer lag keeps the [ResendWatermark] behind the clock.
+    Duration watermarkLag() {
+        return isTroubled() ? watermarkLag : Duration.ZERO;
     }
 
     boolean isTroubled() {

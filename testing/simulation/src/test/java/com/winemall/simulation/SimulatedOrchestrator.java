@@ -84,9 +84,10 @@ final class SimulatedOrchestrator implements SimulatedService {
     }
 
     Following tick() {
+        var watermark = now().minus(network.watermarkLag());
         var following = Following.nothing();
         for (var saga : List.copyOf(sagas.values())) {
-            if (saga.dueAt() != null && !saga.dueAt().isAfter(now())) {
+            if (saga.dueAt() != null && !saga.dueAt().isAfter(watermark)) {
                 decide(saga, new Timeout(saga.orderId()))
                         .forEach(sent -> following.throughOutbox(to(sent), sent));
             }

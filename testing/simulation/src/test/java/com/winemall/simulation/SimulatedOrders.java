@@ -13,6 +13,7 @@ import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.OrderBatch;
 import com.winemall.order.orders.core.OrderSettings;
 import com.winemall.order.orders.core.OrderState;
+import com.winemall.order.orders.core.OrderStatus;
 import com.winemall.order.orders.core.OrderTimes;
 import com.winemall.order.orders.core.adjustments.Adjustment;
 import com.winemall.order.orders.core.adjustments.AdjustmentId;
@@ -239,7 +240,9 @@ final class SimulatedOrders implements SimulatedService {
         var now = now();
         List<Order> due = new ArrayList<>();
         for (var order : orders.values()) {
-            if (isDue(order.dueAt(), now)) {
+            boolean isDeadline =
+                    order.status() == OrderStatus.NOTPAYED || order.status() == OrderStatus.READY;
+            if (isDue(order.dueAt(), isDeadline ? now : now.minus(network.watermarkLag()))) {
                 due.add(order);
             }
         }

@@ -78,17 +78,17 @@ class JdbcSagas implements Sagas {
     }
 
     @Override
-    public Set<OrderId> lockDue(Instant now, int max) {
+    public Set<OrderId> lockDue(Instant dueBy, int max) {
         return jdbc.sql(
                         """
                         select order_id
                         from saga
-                        where due_at <= :now
+                        where due_at <= :dueBy
                         order by due_at
                         limit :max
                         for update skip locked
                         """)
-                .param("now", utc(now))
+                .param("dueBy", utc(dueBy))
                 .param("max", max)
                 .query((row, _) -> new OrderId(row.getObject("order_id", UUID.class)))
                 .set();

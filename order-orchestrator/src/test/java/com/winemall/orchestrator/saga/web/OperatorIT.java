@@ -17,7 +17,6 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.Shortage;
-import com.winemall.contracts.Topic;
 import com.winemall.contracts.Topics;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.coupon.CouponCommand.RedeemCoupon;
@@ -32,14 +31,13 @@ import com.winemall.contracts.product.StockCommand.ReserveStock;
 import com.winemall.orchestrator.OrchestratorServiceTest;
 import com.winemall.orchestrator.OtherServices;
 import com.winemall.orchestrator.saga.SagaState;
-import com.winemall.test.Backends;
+import com.winemall.test.SlowConsumer;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CyclicBarrier;
@@ -47,8 +45,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;
@@ -420,6 +416,27 @@ class OperatorIT {
         }
     }
 
+    @Test
+    void a_command_is_resent_only_after_a_slow_participant_has_consumed_it() {
+        try (var products = new SlowConsumer("product-service.stock", Topics.PRODUCT_COMMANDS)) {
+            products.joins();
+            var slow = mall.bringTo(SagaState.CHECK_STOCK, mall.anOrder());
+            var lost = mall.bringTo(SagaState.CHECK_STOCK, mall.anOrder());
+
+            clock.advance(REPLY_TIMEOUT.multipliedBy(10));
+            // The timer runs four times a second.
+            await().during(Duration.ofSeconds(1)).until(() -> !log(lost).contains("RESENT"));
+            mall.reply(mall.reserved(slow));
+
+            await().pollInSameThread()
+                    .until(() -> {
+                        products.catchesUp();
+                        return log(lost).contains("RESENT");
+                    });
+            assertThat(log(slow)).containsExactly("PLACED", "COMMAND", "REPLY", "OUTCOME");
+        }
+    }
+
     // Actions.
 
     @Test
@@ -786,48 +803,4 @@ class OperatorIT {
     }
 
     private record Call(HttpMethod method, String path) {}
-
-    /// A consumer that joins its group and reads only on request.
-    private static final class SlowConsumer implements AutoCloseable {
-
-        private final KafkaConsumer<byte[], byte[]> consumer;
-        private final Topic<?> topic;
-
-        SlowConsumer(String group, Topic<?> topic) {
-            this.consumer =
-                    new KafkaConsumer<>(
-                            Map.of(
-                                    "bootstrap.servers",
-                                    Backends.get().kafkaServers(),
-                                    "group.id",
-                                    group,
-                                    "auto.offset.reset",
-                                    "earliest",
-                                    "enable.auto.commit",
-                                    false),
-                            new ByteArrayDeserializer(),
-                            new ByteArrayDeserializer());
-            this.topic = topic;
-        }
-
-        void joins() {
-            consumer.subscribe(List.of(topic.name()));
-            await().pollInSameThread()
-                    .until(() -> {
-                        consumer.poll(Duration.ofMillis(50));
-                        return !consumer.assignment().isEmpty();
-                    });
-        }
-
-        void catchesUp() {
-            consumer.seekToEnd(consumer.assignment());
-            consumer.assignment().forEach(consumer::position);
-            consumer.commitSync();
-        }
-
-        @Override
-        public void close() {
-            consumer.close();
-        }
-    }
 }

@@ -4,6 +4,7 @@ import com.winemall.audit.AuditChanges;
 import com.winemall.audit.AuditFacts;
 import com.winemall.audit.AuditRule;
 import com.winemall.audit.Invariant;
+import com.winemall.starter.messaging.outbox.ResendWatermark;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -71,6 +72,7 @@ class OrderAudit {
     }
 
     /// Checks that the timer keeps up with payment deadlines and with events that must be repeated.
+    /// Consumer lag can defer a resend.
     @Bean
     Invariant noOrderIsOverdue() {
         return new Invariant(
@@ -79,7 +81,10 @@ class OrderAudit {
                 select id, id || ' is ' || status || ', due at ' || due_at
                 from customer_order
                 where due_at < :now - :grace::interval
-                """);
+                  and (status in ('NOTPAYED', 'READY')
+                       or due_at < :now - :grace::interval - interval '%s')
+                """
+                        .formatted(ResendWatermark.LAG_MAX));
     }
 
     /// A change of the delivery cost must not reach the orders that were placed before it. An added

@@ -97,16 +97,18 @@ class JdbcOrders implements Orders {
     }
 
     @Override
-    public List<Order> lockDue(Instant now, int max) {
+    public List<Order> lockDue(Instant now, Instant resendsDueBy, int max) {
         return jdbc.sql(
                         SELECT
                                 + """
                                 where due_at <= :now
+                                  and (status in ('NOTPAYED', 'READY') or due_at <= :resendsDueBy)
                                 order by due_at
                                 limit :max
                                 for update skip locked
                                 """)
                 .param("now", utc(now))
+                .param("resendsDueBy", utc(resendsDueBy))
                 .param("max", max)
                 .query(OrderRows::order)
                 .list();

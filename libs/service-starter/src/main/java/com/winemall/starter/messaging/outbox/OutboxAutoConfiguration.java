@@ -12,6 +12,7 @@ import org.springframework.context.annotation.Import;
     OutboxSender.class,
     OutboxSweeper.class,
     OutboxTable.class,
+    ResendWatermarkFactory.class,
     RushDetector.class
 })
 public class OutboxAutoConfiguration {

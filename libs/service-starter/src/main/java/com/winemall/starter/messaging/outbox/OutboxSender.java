@@ -5,11 +5,14 @@ import com.winemall.starter.messaging.MessagePublisher;
 import com.winemall.starter.messaging.MessagesNotSent;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -23,8 +26,7 @@ final class OutboxSender extends Worker {
     private static final Logger log = LoggerFactory.getLogger(OutboxSender.class);
     private static final long POLL_MILLIS = 200;
 
-    /// Sent rows are deleted after this delay. It must be far shorter than the lease, because a row
-    /// whose lease has expired is sent again.
+    /// Sent rows are deleted after this delay.
     private static final Duration DELETION_DELAY = Duration.ofMillis(200);
 
     private final OutboxTable table;
@@ -33,6 +35,9 @@ final class OutboxSender extends Worker {
     private final RushDetector rush;
     private final BlockingQueue<OutboxRow> committed;
     private final BlockingQueue<Long> held;
+
+    /// The ids of the rows that are queued, being sent or waiting for their deletion.
+    private final Set<Long> inFlight = ConcurrentHashMap.newKeySet();
 
     /// Used by the sender's thread only.
     private final List<OutboxRow> sentRows = new ArrayList<>();
@@ -53,7 +58,12 @@ final class OutboxSender extends Worker {
     /// Takes rows whose transaction is committed. If the queue is full, a row stays in the table
     /// until its lease expires and [#sweep()] sends it.
     void offer(List<OutboxRow> rows) {
-        rows.forEach(committed::offer);
+        for (var row : rows) {
+            inFlight.add(row.id());
+            if (!committed.offer(row)) {
+                inFlight.remove(row.id());
+            }
+        }
     }
 
     /// Takes committed rows that wait for the end of a [rush][RushDetector]. If the queue is full,
@@ -62,7 +72,8 @@ final class OutboxSender extends Worker {
         rowIds.forEach(held::offer);
     }
 
-    /// Sends rows whose lease has expired, after a crash, an outage or a [rush][RushDetector].
+    /// Sends rows whose lease has expired, after a crash, an outage or a [rush][RushDetector]. Rows
+    /// in flight keep their lease, so a slow sender causes no duplicates.
     ///
     /// @return how many rows were sent
     int sweep() {
@@ -70,6 +81,9 @@ final class OutboxSender extends Worker {
             List<Long> ids = new ArrayList<>();
             held.drainTo(ids);
             table.release(ids);
+        }
+        if (!inFlight.isEmpty()) {
+            table.renewLeases(List.copyOf(inFlight));
         }
         var rows = table.leaseAbandoned(limits.batchMax());
         if (!rows.isEmpty()) {
@@ -103,6 +117,7 @@ final class OutboxSender extends Worker {
                 }
             } catch (RuntimeException e) {
                 // The rows are still in the table, and a later sweep sends them.
+                stopRenewing(batch);
                 log.atWarn()
                         .addKeyValue("rows", batch.size())
                         .setCause(e)
@@ -116,6 +131,10 @@ final class OutboxSender extends Worker {
         }
     }
 
+    private void stopRenewing(Collection<OutboxRow> rows) {
+        rows.forEach(row -> inFlight.remove(row.id()));
+    }
+
     private boolean isTimeToDelete() {
         return sentRows.size() >= limits.batchMax()
                 || !isRunning()
@@ -125,6 +144,7 @@ final class OutboxSender extends Worker {
     private void deleteSent() {
         if (!sentRows.isEmpty()) {
             table.delete(sentRows);
+            stopRenewing(sentRows);
             sentRows.clear();
         }
         lastDeletion = System.nanoTime();
@@ -148,6 +168,7 @@ final class OutboxSender extends Worker {
             whenSent.accept(sent);
         }
         if (!unsent.isEmpty()) {
+            stopRenewing(unsent.keySet());
             table.setErrors(unsent);
             throw new MessagesNotSent(unsent.size(), unsent.values().iterator().next());
         }

@@ -13,6 +13,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -96,6 +97,22 @@ final class OutboxTable {
                 .update();
     }
 
+    /// Renews those leases of the rows that are more than half over.
+    void renewLeases(List<Long> ids) {
+        jdbc.sql(
+                        """
+                        update outbox
+                        set leased_until = clock_timestamp() + :lease * interval '1 millisecond'
+                        where id = any(array(select id from outbox
+                                             where id = any(:ids)
+                                               and leased_until < now() + :lease / 2 * interval '1 millisecond'
+                                             for update skip locked))
+                        """)
+                .param("lease", limits.lease().toMillis())
+                .param("ids", longs(ids, id -> id))
+                .update();
+    }
+
     /// Leases rows whose lease has expired. Counts the attempt before it is made, so that a message
     /// that kills its sender is not tried forever.
     List<OutboxRow> leaseAbandoned(int rowsMax) {
@@ -133,6 +150,22 @@ final class OutboxTable {
                 .param("ids", longs(unsent.keySet(), OutboxRow::id))
                 .param("errors", texts(unsent.values(), NestedExceptionUtils::getMostSpecificCause))
                 .update();
+    }
+
+    /// Whether a message for one of the topics, stored no later than this time, is still to be
+    /// sent.
+    boolean hasWaiting(List<String> topics, Instant storedBy) {
+        return jdbc.sql(
+                        """
+                        select exists (select from outbox
+                                       where topic = any(:topics::text[])
+                                         and created_at <= :storedBy and attempts < :attemptsMax)
+                        """)
+                .param("topics", texts(topics, topic -> topic))
+                .param("storedBy", utc(storedBy))
+                .param("attemptsMax", limits.attemptsMax())
+                .query(Boolean.class)
+                .single();
     }
 
     Depth depth() {

@@ -188,7 +188,8 @@ class OutboxOutageIT {
         var sender = new OutboxSender(table, publisher, limits, rush);
         var meters = new SimpleMeterRegistry();
         var sweeper = new OutboxSweeper(table, sender, limits, meters);
-        add(new Outbox(table, sender, rush), 3);
+        var crashed = new OutboxSender(table, publisher, limits, rush);
+        add(new Outbox(table, crashed, rush), 3);
 
         sweeper.sweep();
         assertThat(meters.get("winemall.outbox.waiting").gauge().value()).isEqualTo(3);
@@ -206,6 +207,27 @@ class OutboxOutageIT {
         letTheLeasePass();
         assertThat(sender.sweep()).isZero();
         assertThat(attempts()).as("left alone").containsExactly(2, 2, 2);
+    }
+
+    @Test
+    void a_slow_sender_keeps_its_leases_and_sends_each_message_once() {
+        endOutage();
+        var limits = limits(100, 100);
+        var table = table(limits);
+        var slow = new OutboxSender(table, publisher, limits, rush);
+        add(new Outbox(table, slow, rush), 3);
+        var addedAt = clock.instant();
+
+        letTheLeasePass();
+
+        assertThat(slow.sweep()).isZero();
+        assertThat(new OutboxSender(table, publisher, limits, rush).sweep()).isZero();
+        assertThat(table.hasWaiting(List.of(topic), addedAt)).isTrue();
+        assertThat(table.hasWaiting(List.of(topic), addedAt.minusMillis(1))).isFalse();
+        slow.start();
+        await().atMost(TIMEOUT).until(() -> !table.hasWaiting(List.of(topic), addedAt));
+        assertThat(recordsOnTheTopic()).isEqualTo(3);
+        slow.stop();
     }
 
     @Test
