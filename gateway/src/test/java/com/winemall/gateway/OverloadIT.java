@@ -60,23 +60,28 @@ class OverloadIT {
     void the_entries_of_one_address_are_no_sign_of_overload() {
         IntStream.range(0, 6_000).forEach(_ -> load.countEntry(at("10.0.0.1"), answer));
 
-        assertThat(Client.of(port).get("/basket", BROWSER).status()).isEqualTo(200);
+        assertThat(Client.of(port).get("/api/products").status()).isEqualTo(200);
     }
 
     @Test
-    void page_loads_are_shed_next_and_payments_never() {
+    void catalogue_requests_are_shed_next_and_payments_never() {
         letWait(6_000);
 
-        var page = Client.of(port).get("/basket", BROWSER);
-
-        assertThat(page.status()).isEqualTo(503);
-        assertThat(page.header("Refresh")).isEqualTo(page.header("Retry-After")).matches("[2-6]");
-        assertThat(page.body()).contains("This page will open by itself");
         assertThat(Client.of(port).get("/api/products").status()).isEqualTo(503);
         var bearer = new String[] {"Authorization", "Bearer " + Tokens.of(Client.newCustomer())};
         assertThat(Client.of(port).get("/orders/1", BROWSER).status()).isEqualTo(200);
         assertThat(Client.of(port).get("/api/orders/1", bearer).status()).isEqualTo(200);
         assertThat(Client.of(port).post("/api/orders/1/payment", bearer).status()).isEqualTo(200);
+    }
+
+    @Test
+    void a_logged_in_browser_keeps_the_catalogue_and_its_websocket() {
+        letWait(6_000);
+        var token = Tokens.of(Client.newCustomer());
+
+        assertThat(Client.of(port).get("/api/products", "Cookie", "access=" + token).status())
+                .isEqualTo(200);
+        assertThat(OpenPage.status(() -> OpenPage.ofMember(port, token))).isEqualTo(101);
     }
 
     @Test

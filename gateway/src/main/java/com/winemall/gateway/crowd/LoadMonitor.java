@@ -1,9 +1,11 @@
 package com.winemall.gateway.crowd;
 
+import com.winemall.gateway.routing.RequestQueues;
 import com.winemall.gateway.server.Client;
 import com.winemall.gateway.server.NettyExchange;
 import com.winemall.gateway.server.Quota;
 import com.winemall.gateway.server.Quotas;
+import com.winemall.gateway.server.RecentDelay;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
@@ -22,7 +24,7 @@ import reactor.netty.resources.LoopResources;
 
 /// How busy this gateway is. It knows three signs of overload: event loops that are late because
 /// the processors are busy, entries that wait, and reading requests that pile up behind slow
-/// services.
+/// services. The [WaitingRoom] also reacts to slow renewals and to queueing in front of a service.
 @Component
 public class LoadMonitor implements SmartLifecycle {
 
@@ -36,15 +38,29 @@ public class LoadMonitor implements SmartLifecycle {
     /// One address could otherwise make the gateway shed the requests of all others.
     private static final int COUNTED_PER_ADDRESS_MAX = 25;
 
+    // Each of these is one unit of congestion, which halves the admission rate.
+    private static final double LAG_UNIT_MILLIS = 100;
+    private static final double RENEWAL_UNIT_MILLIS = 500;
+    private static final double QUEUEING_UNIT_MILLIS = 150;
+    private static final double ENTRIES_UNIT = 200;
+
+    /// The weight of a probe in the moving average of the lag.
+    private static final double SMOOTHING = 0.25;
+
+    private final RequestQueues queues;
+    private final RecentDelay renewalLatency = new RecentDelay();
+    private final AtomicInteger renewals = new AtomicInteger();
     private final AtomicInteger entries = new AtomicInteger();
     private final Quota countedEntries;
     private final Quota requests;
     private final long[] lagsNanos = new long[PROBES];
     private int probes;
+    private double meanLagMillis;
     private volatile long lagNanos;
     private volatile Disposable probing = Disposables.disposed();
 
-    LoadMonitor(Quotas quotas, MeterRegistry meters) {
+    LoadMonitor(Quotas quotas, RequestQueues queues, MeterRegistry meters) {
+        this.queues = queues;
         requests = quotas.create("load", Integer.MAX_VALUE, COUNTED_PER_ADDRESS_MAX);
         countedEntries =
                 quotas.create("load-of-entries", Integer.MAX_VALUE, COUNTED_PER_ADDRESS_MAX);
@@ -58,6 +74,33 @@ public class LoadMonitor implements SmartLifecycle {
         return lagNanos <= priority.lagMax.toNanos()
                 && countedEntries.used() <= priority.entriesMax
                 && requests.used() <= priority.requestsMax;
+    }
+
+    /// How far behind the shop is with admitted work, by the worst signal. It is zero when idle.
+    synchronized double congestion() {
+        double arriving =
+                Math.max(
+                        meanLagMillis / LAG_UNIT_MILLIS,
+                        renewalLatency.get().toMillis() / RENEWAL_UNIT_MILLIS);
+        return Math.max(arriving, buyerCongestion());
+    }
+
+    /// The part of [#congestion] that delays entries, checkouts, payments and staff.
+    double buyerCongestion() {
+        return Math.max(
+                countedEntries.used() / ENTRIES_UNIT,
+                queues.queueingDelay().toMillis() / QUEUEING_UNIT_MILLIS);
+    }
+
+    /// Records a successful renewal. Failures do not count, so an outage throttles no visitor.
+    void recordRenewal(long startNanos) {
+        renewalLatency.recordSince(startNanos);
+        renewals.incrementAndGet();
+    }
+
+    /// Returns the number of renewals since the previous call.
+    int takeRenewalCount() {
+        return renewals.getAndSet(0);
     }
 
     /// Counts an entry until it has its outcome.
@@ -105,6 +148,7 @@ public class LoadMonitor implements SmartLifecycle {
     private synchronized void record(long nanos) {
         probes = (probes + 1) % PROBES;
         lagsNanos[probes] = nanos;
+        meanLagMillis += SMOOTHING * (nanos / 1e6 - meanLagMillis);
         lagNanos = Arrays.stream(lagsNanos).min().orElseThrow();
     }
 

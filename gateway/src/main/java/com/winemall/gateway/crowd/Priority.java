@@ -8,7 +8,7 @@ public enum Priority {
     /// Keeping open pages up to date: pushed updates, polls, and the connections of visitors who
     /// are not logged in. The merchant's pictures have this priority, too.
     WATCHING(Duration.ofMillis(100), 50, 200),
-    /// Loading a page: its document, what it reads from the catalogue, and a member's connection.
+    /// Catalogue requests of clients that the [WaitingRoom] has not admitted.
     BROWSING(Duration.ofSeconds(1), 5_000, 1_000),
     /// Entries, orders, payments and everything else. These are never shed; the queue of entries
     /// and the services have limits of their own.

@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
+import org.springframework.http.HttpStatusCode;
 import org.springframework.http.MediaType;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
@@ -40,8 +41,15 @@ class RenewalRoute implements DirectRoute {
     private final RenewalQueue queue;
     private final RateLimiter limits;
     private final Quota places;
+    private final LoadMonitor load;
 
-    RenewalRoute(ProblemWriter problems, RenewalQueue queue, RateLimiter limits, Quotas quotas) {
+    RenewalRoute(
+            ProblemWriter problems,
+            RenewalQueue queue,
+            RateLimiter limits,
+            Quotas quotas,
+            LoadMonitor load) {
+        this.load = load;
         this.problems = problems;
         this.queue = queue;
         this.limits = limits;
@@ -74,11 +82,13 @@ class RenewalRoute implements DirectRoute {
             // user-service refuses the routed request, and clears the cookies.
             return exchange.passOn();
         }
+        long start = System.nanoTime();
         return Mono.fromFuture(
                         queue.add(
                                 token, keyOf(exchange), exchange.isHttps(), places.take(client, 1)))
                 .flatMap(reply ->
-                        reply.map(it -> send(it, exchange)).orElseGet(exchange::unavailable));
+                        reply.map(it -> send(it, exchange, start))
+                                .orElseGet(exchange::unavailable));
     }
 
     private static @Nullable String keyOf(NettyExchange exchange) {
@@ -86,7 +96,10 @@ class RenewalRoute implements DirectRoute {
         return key != null && KEY.matcher(key).matches() ? key : null;
     }
 
-    private Mono<Void> send(Reply reply, NettyExchange exchange) {
+    private Mono<Void> send(Reply reply, NettyExchange exchange, long startNanos) {
+        if (HttpStatusCode.valueOf(reply.status()).is2xxSuccessful()) {
+            load.recordRenewal(startNanos);
+        }
         if (reply.status() == GatewayProblem.UNAUTHENTICATED.status()) {
             problems.refusedInBatch(PATH, exchange.address());
         }

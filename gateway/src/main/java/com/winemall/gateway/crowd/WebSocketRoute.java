@@ -36,12 +36,15 @@ class WebSocketRoute implements DirectRoute {
     private final PageConnections pages;
     private final PageFrameHandler requests;
     private final ConnectionSettings settings;
+    private final PageLoadTracker pageLoads;
 
     WebSocketRoute(
             DirectAuthentication authentication,
             PageConnections pages,
             PageFrameHandler requests,
+            PageLoadTracker pageLoads,
             ConnectionSettings settings) {
+        this.pageLoads = pageLoads;
         this.authentication = authentication;
         this.pages = pages;
         this.requests = requests;
@@ -65,6 +68,7 @@ class WebSocketRoute implements DirectRoute {
 
     @Override
     public Mono<Void> answer(NettyExchange exchange) {
+        pageLoads.finish(new Client(null, exchange.address()));
         return authentication.admit(
                 exchange, exchange.path().equals(FOR_ALL), token -> connect(exchange, token));
     }

@@ -3,6 +3,8 @@ package com.winemall.gateway.pages;
 import com.winemall.contracts.Language;
 import com.winemall.gateway.access.AccessCookie;
 import com.winemall.gateway.access.Authenticator;
+import com.winemall.gateway.crowd.Admission;
+import com.winemall.gateway.crowd.WaitingRoom;
 import com.winemall.gateway.server.DirectRoute;
 import com.winemall.gateway.server.NettyExchange;
 import com.winemall.settings.CurrentSettings;
@@ -11,18 +13,34 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpMethod;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
-/// Answers the address of each page with one of the [HtmlDocuments].
+/// Answers the address of each page with one of the [HtmlDocuments], or with the [WaitingPage].
 @Component
 class DocumentRoute implements DirectRoute {
 
     private static final Pattern ID = Pattern.compile("[\\w.-]+");
     private static final Pattern LANGUAGE = Pattern.compile("(?:^|&)lang=([^&]+)");
+
+    /// The pages at which a crowd arrives. All others skip the [WaitingRoom]: checkout, orders, the
+    /// console, one-time links, and the return from a provider.
+    private static final Set<String> LANDING_PAGES =
+            Set.of(
+                    "/",
+                    "/products/{id}",
+                    "/events",
+                    "/events/{id}",
+                    "/allocations",
+                    "/coupons",
+                    "/login",
+                    "/join");
+
+    private static final String STAFF_LOGIN_QUERY = "then=%2Fconsole";
 
     private final Set<String> fixed = new HashSet<>();
 
@@ -32,8 +50,16 @@ class DocumentRoute implements DirectRoute {
     private final HtmlDocuments documents;
     private final CurrentSettings settings;
     private final Authenticator authenticator;
+    private final WaitingRoom room;
+    private final Supplier<WaitingPage> waitingPage;
 
-    DocumentRoute(HtmlDocuments documents, Authenticator authenticator, CurrentSettings settings) {
+    DocumentRoute(
+            HtmlDocuments documents,
+            Authenticator authenticator,
+            CurrentSettings settings,
+            WaitingRoom room) {
+        this.room = room;
+        this.waitingPage = settings.derive(shop -> new WaitingPage(shop.look()));
         this.settings = settings;
         this.documents = documents;
         this.authenticator = authenticator;
@@ -65,9 +91,34 @@ class DocumentRoute implements DirectRoute {
     @Override
     public Mono<Void> answer(NettyExchange exchange) {
         var address = addressOf(exchange.origin(), exchange.path(), languageIn(exchange.query()));
+        boolean isStaffLogin =
+                address.page().equals("/login") && exchange.query().startsWith(STAFF_LOGIN_QUERY);
+        if (isStaffLogin || !LANDING_PAGES.contains(address.page())) {
+            // A shared cache ignores the query, and would serve the staff's login page to all.
+            return send(exchange, address, isStaffLogin);
+        }
+        return room.enter(exchange).flatMap(admission -> respond(exchange, address, admission));
+    }
+
+    private Mono<Void> respond(NettyExchange exchange, PageAddress address, Admission admission) {
+        var headers = exchange.headers();
+        return switch (admission) {
+            case Admission.Unrestricted _ -> send(exchange, address, false);
+            case Admission.Admitted _ -> send(exchange, address, true);
+            case Admission.Waiting waiting ->
+                    waitingPage
+                            .get()
+                            .send(exchange, documents.languageOf(address, headers), waiting);
+            case Admission.Full full ->
+                    waitingPage.get().send(exchange, documents.languageOf(address, headers), full);
+        };
+    }
+
+    private Mono<Void> send(NettyExchange exchange, PageAddress address, boolean isPrivate) {
         return authenticator
                 .memberOf(Preloads.existFor(address.page()) ? AccessCookie.of(exchange) : null)
                 .flatMap(member -> documents.of(address, exchange.headers(), member.orElse(null)))
+                .map(document -> isPrivate ? document.asPrivate() : document)
                 .flatMap(document ->
                         exchange.send(
                                 document.status().value(),

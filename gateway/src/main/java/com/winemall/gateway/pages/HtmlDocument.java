@@ -16,6 +16,10 @@ record HtmlDocument(HttpStatus status, CompressedBody content, String policy, bo
 
     private static final String PRIVATE = "no-cache, private";
 
+    HtmlDocument asPrivate() {
+        return new HtmlDocument(status, content, policy, false);
+    }
+
     /// Sets the headers of the response, and returns its body.
     byte[] answer(HttpHeaders request, HttpHeaders response) {
         boolean isGzipped = CompressedBody.takesGzip(request.getFirst(HttpHeaders.ACCEPT_ENCODING));

@@ -98,7 +98,7 @@ class HtmlDocuments {
                 heads.listed().contains(asked.page())
                         ? asked
                         : new PageAddress(asked.origin(), asked.page(), "", null);
-        var language = Objects.requireNonNullElseGet(asked.language(), () -> languageOf(request));
+        var language = languageOf(asked, request);
         var variant = new Variant(address, language, AccessLevel.of(member));
         var now = new Moment(clock.instant().getEpochSecond(), settings.get());
         var last = written.getIfPresent(variant);
@@ -168,6 +168,10 @@ class HtmlDocuments {
 
     private String entryPointOf(PageAddress address) {
         return Objects.requireNonNull(entryPoints.get(address.page()));
+    }
+
+    Language languageOf(PageAddress address, HttpHeaders request) {
+        return Objects.requireNonNullElseGet(address.language(), () -> languageOf(request));
     }
 
     /// Chooses as the page does: the browser's first language, or else English, or else the main

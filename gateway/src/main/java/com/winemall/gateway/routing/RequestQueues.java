@@ -2,10 +2,12 @@ package com.winemall.gateway.routing;
 
 import com.winemall.gateway.server.Client;
 import com.winemall.gateway.server.Quotas;
+import com.winemall.gateway.server.RecentDelay;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.springframework.stereotype.Component;
@@ -24,7 +26,7 @@ import reactor.pool.PooledRef;
 /// Only a few requests of one address are in a service's queue or at the service. Its others wait
 /// in a queue of their own, so they delay no other address and need not be refused.
 @Component
-class RequestQueues {
+public class RequestQueues {
 
     /// One address gets a quarter of a service's permits.
     private static final int SHARES = 4;
@@ -35,6 +37,16 @@ class RequestQueues {
     /// which proxies usually give up.
     private static final Duration WAIT_MAX = Duration.ofSeconds(20);
 
+    /// Queueing of these requests slows the admission of new visitors. Logins and downloads are
+    /// left out, because their queues also fill while the shop has capacity.
+    private static final Set<TimeoutProfile> BACKPRESSURE =
+            Set.of(
+                    TimeoutProfile.ORDINARY,
+                    TimeoutProfile.CHECKOUT,
+                    TimeoutProfile.PAYMENT,
+                    TimeoutProfile.WEBHOOK);
+
+    private final Map<Upstream, RecentDelay> delays = new ConcurrentHashMap<>();
     private final Map<Upstream, Pool<Object>> permits = new ConcurrentHashMap<>();
     private final Map<TimeoutProfile, Integer> limits;
     private final Map<Group, OwnQueue> ownQueues = new ConcurrentHashMap<>();
@@ -60,14 +72,39 @@ class RequestQueues {
         var pool = permits.computeIfAbsent(upstream, _ -> newPermits(upstream, limit));
         // All webhooks come from the few addresses of the payment provider.
         if (!hasShares || upstream.profile() == TimeoutProfile.WEBHOOK) {
-            return withPermit(pool, WAIT_MAX, call);
+            return withPermit(pool, WAIT_MAX, timed(upstream, call));
         }
         var group = new Group(upstream, client.group());
         long deadline = System.nanoTime() + WAIT_MAX.toNanos();
         return Mono.using(
                 () -> join(group, Math.ceilDiv(limit, SHARES)),
-                own -> withPermit(own, WAIT_MAX, () -> withPermit(pool, until(deadline), call)),
+                own ->
+                        withPermit(
+                                own,
+                                WAIT_MAX,
+                                () -> withPermit(pool, until(deadline), timed(upstream, call))),
                 _ -> leave(group));
+    }
+
+    /// The current wait in the slowest queue. It excludes the wait behind requests of the same
+    /// address, which a single client could cause.
+    public Duration queueingDelay() {
+        return delays.values().stream()
+                .map(RecentDelay::get)
+                .max(Duration::compareTo)
+                .orElse(Duration.ZERO);
+    }
+
+    private <T> Supplier<Mono<T>> timed(Upstream upstream, Supplier<Mono<T>> call) {
+        if (!BACKPRESSURE.contains(upstream.profile())) {
+            return call;
+        }
+        var delay = delays.computeIfAbsent(upstream, _ -> new RecentDelay());
+        long start = System.nanoTime();
+        return () -> {
+            delay.recordSince(start);
+            return call.get();
+        };
     }
 
     private static <T> Mono<T> withPermit(

@@ -13,6 +13,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -84,6 +85,18 @@ class RequestQueuesTest {
                 .forEach(name -> request(new Upstream(ORDER_SERVICE, EXPORT), name));
 
         assertThat(sent.keySet()).containsExactly("a", "b", "wine", "payment", "x", "y", "z");
+    }
+
+    @Test
+    void the_wait_for_a_permit_is_reported_as_queueing_delay() {
+        Stream.of("a", "b", "c").forEach(name -> request(ORDERS, name));
+        long queued = System.nanoTime();
+        request(ORDERS, "d");
+        var waited = Duration.ofNanos(System.nanoTime() - queued);
+
+        sent.get("a").complete("done");
+
+        assertThat(queues.queueingDelay()).isGreaterThanOrEqualTo(waited);
     }
 
     @Test

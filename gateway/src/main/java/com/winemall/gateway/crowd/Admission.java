@@ -1,0 +1,18 @@
+package com.winemall.gateway.crowd;
+
+/// The decision of the [WaitingRoom] about a request for a document.
+public sealed interface Admission {
+
+    /// The room is not in use, so a shared cache may store the document.
+    record Unrestricted() implements Admission {}
+
+    /// Only this visitor may have the document.
+    record Admitted() implements Admission {}
+
+    /// @param ahead an estimate of the visitors ahead, at this gateway
+    /// @param percent how much of the wait is over
+    record Waiting(int ahead, int percent, int refreshSeconds) implements Admission {}
+
+    /// The room, or the share of the visitor's address, has no place left.
+    record Full(int refreshSeconds) implements Admission {}
+}
