@@ -8,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.zip.GZIPInputStream;
@@ -31,6 +32,9 @@ final class PageRequests {
     /// thread for that, and looks at this interval.
     private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(15);
 
+    /// The cookies that the gateway reads on every path.
+    private static final Set<String> SITE_WIDE = Set.of("access", "queue");
+
     private final Network network;
     private final Consumer<String> recorder;
     private final Map<String, String> cookies = new LinkedHashMap<>();
@@ -50,7 +54,7 @@ final class PageRequests {
     /// The header `Cookie` for this path.
     String cookies(String path) {
         return cookies.entrySet().stream()
-                .filter(it -> path.startsWith("/api/session") || it.getKey().equals("access"))
+                .filter(it -> path.startsWith("/api/session") || SITE_WIDE.contains(it.getKey()))
                 .map(it -> it.getKey() + "=" + it.getValue())
                 .collect(Collectors.joining("; "));
     }
@@ -88,7 +92,7 @@ final class PageRequests {
             return exchange(request);
         } catch (IOException | HttpException _) {
             close();
-            return new Response(0, 0, false, new byte[0]);
+            return new Response(0, 0, 0, false, new byte[0]);
         }
     }
 
@@ -109,9 +113,11 @@ final class PageRequests {
         }
         seenOpenAt = System.currentTimeMillis();
         var retryAfter = response.getFirstHeader("Retry-After");
+        var refresh = response.getFirstHeader("Refresh");
         return new Response(
                 response.getCode(),
                 retryAfter == null ? 0 : Integer.parseInt(retryAfter.getValue()),
+                refresh == null ? 0 : Integer.parseInt(refresh.getValue().split(";", 2)[0]),
                 response.containsHeader("Content-Encoding"),
                 body);
     }
@@ -151,8 +157,9 @@ final class PageRequests {
     }
 
     /// @param retryAfter in seconds; 0 without that header
+    /// @param refresh in seconds; 0 without that header
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    record Response(int status, int retryAfter, boolean isCompressed, byte[] body) {
+    record Response(int status, int retryAfter, int refresh, boolean isCompressed, byte[] body) {
 
         /// Whether a page sends the request again.
         boolean isTemporary() {

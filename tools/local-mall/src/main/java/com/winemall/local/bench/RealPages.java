@@ -139,6 +139,7 @@ final class RealPages implements AutoCloseable, WebSocket.Listener {
         Load.awaitMoment(
                 System.nanoTime()
                         + Duration.ofMillis(clickAt - Tab.now()).minusSeconds(2).toNanos());
+        awaitAdmission(session);
         var script =
                 "(%s)(%s, %d)"
                         .formatted(
@@ -165,6 +166,21 @@ final class RealPages implements AutoCloseable, WebSocket.Listener {
             results.wins.add(seen.path("won").asLong() - clickAt);
         }
         return seen.has("won");
+    }
+
+    /// Each refresh of the waiting page would abort a script that runs in it.
+    private void awaitAdmission(String session) {
+        long deadline = Tab.now() + Tab.WAITING_ROOM_PATIENCE;
+        Map<String, Object> check =
+                Map.of(
+                        "expression",
+                        "document.readyState != 'loading' && document.scripts.length > 0");
+        while (!call(session, "Runtime.evaluate", check).at("/result/value").asBoolean(false)) {
+            if (Tab.now() > deadline) {
+                throw new IllegalStateException("not admitted from the waiting room");
+            }
+            Load.awaitMoment(System.nanoTime() + Duration.ofMillis(250).toNanos());
+        }
     }
 
     private static String script() throws IOException {

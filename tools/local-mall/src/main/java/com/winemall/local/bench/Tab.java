@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class Tab implements AutoCloseable {
 
     private static final long RETRY_MAX = 10_000;
+    static final long WAITING_ROOM_PATIENCE = 300_000;
     private static final long POLL_PACE = 5_000;
     private static final Map<String, String> POLL = Map.of("Priority", "u=7");
 
@@ -68,7 +69,7 @@ final class Tab implements AutoCloseable {
             Map<String, String> headers,
             int attempts) {
         for (int attempt = 1; ; attempt++) {
-            var response = send(method, path, body, headers);
+            var response = followRefresh(path, send(method, path, body, headers));
             // A payment that the provider has reported first is no error for the page.
             if (response.status() / 100 == 2
                     || (response.status() == 409 && response.text().contains("NOT_PAYABLE"))) {
@@ -93,6 +94,21 @@ final class Tab implements AutoCloseable {
                             : 1000L * Math.max(attempt, response.retryAfter());
             idleUntil(now() + wait);
         }
+    }
+
+    /// Reloads a document for as long as it has the header `Refresh`, as the waiting room's does.
+    private Response followRefresh(String path, Response first) {
+        long deadline = now() + WAITING_ROOM_PATIENCE;
+        var response = first;
+        while (response.refresh() > 0) {
+            if (now() > deadline) {
+                throw new IllegalStateException("not admitted from the waiting room");
+            }
+            results.setback("waiting page refreshed");
+            idleUntil(now() + response.refresh() * 1000L);
+            response = send("GET", path, null, Map.of());
+        }
+        return response;
     }
 
     Response send(String method, String path, @Nullable String body, Map<String, String> headers) {
