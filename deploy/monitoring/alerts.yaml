@@ -172,14 +172,14 @@ groups:
         annotations:
           summary: "Each gateway applies the rate limits by itself: Redis does not respond"
           runbook_url: docs/runbook.md#redis-is-lost
-      - alert: PageLoadsShed
-        # Polls are shed in every large release; page loads should be only for seconds.
-        expr: sum(increase(winemall_requests_shed_total{priority="BROWSING"}[1m])) > 0
+      - alert: GatewayOverloaded
+        # Polls are shed in every large release; visitors should queue only briefly.
+        expr: sum(winemall_waiting_room_visitors) > 0 or sum(increase(winemall_requests_shed_total{priority="BROWSING"}[1m])) > 0
         for: 2m
         labels:
           severity: warning
         annotations:
-          summary: "The gateway is overloaded, and asks visitors to come back in a few seconds"
+          summary: "The gateway is overloaded, and queues new visitors or sheds catalogue requests"
           runbook_url: docs/runbook.md#the-gateway-sheds-load
       - alert: LiveFeedLost
         expr: min(winemall_live_feed_connected) == 0

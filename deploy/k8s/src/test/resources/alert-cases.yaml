@@ -213,18 +213,30 @@ tests:
           - exp_labels: {severity: warning}
             exp_annotations: {summary: "Each gateway applies the rate limits by itself: Redis does not respond"}
 
-  - name: "PageLoadsShed: shed polls are normal, and shed page loads are not"
+  - name: "GatewayOverloaded: shed polls are normal, and shed catalogue requests are not"
     interval: 15s
     input_series:
       - {series: 'winemall_requests_shed_total{priority="POLLING"}', values: 0+50x40}
       - {series: 'winemall_requests_shed_total{priority="BROWSING"}', values: 0x16 0+5x24}
     alert_rule_test:
-      - {alertname: PageLoadsShed, eval_time: 4m}
-      - alertname: PageLoadsShed
+      - {alertname: GatewayOverloaded, eval_time: 4m}
+      - alertname: GatewayOverloaded
         eval_time: 8m
         exp_alerts:
           - exp_labels: {severity: warning}
-            exp_annotations: {summary: "The gateway is overloaded, and asks visitors to come back in a few seconds"}
+            exp_annotations: {summary: "The gateway is overloaded, and queues new visitors or sheds catalogue requests"}
+
+  - name: "GatewayOverloaded: the waiting room does not empty"
+    interval: 15s
+    input_series:
+      - {series: winemall_waiting_room_visitors, values: 0x16 500x24}
+    alert_rule_test:
+      - {alertname: GatewayOverloaded, eval_time: 5m}
+      - alertname: GatewayOverloaded
+        eval_time: 8m
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations: {summary: "The gateway is overloaded, and queues new visitors or sheds catalogue requests"}
 
   - name: "LiveFeedLost: one of two gateways has no feed"
     interval: 1m
