@@ -1,7 +1,7 @@
 package com.winemall.gateway.crowd;
 
 import java.time.Duration;
-import org.springframework.http.HttpStatus;
+import java.util.function.IntSupplier;
 
 /// Decides from the service's last response how large the next batch of a queue is, and whether it
 /// lists its [Backlog]. It is not thread-safe: each sender thread has its own.
@@ -12,6 +12,8 @@ final class BatchPolicy {
     /// Once a release is sold out, an entry costs far less in the backlog than in the batch.
     private static final int ENTRIES_WHEN_SOLD_OUT = 50;
 
+    private static final Duration SOLD_OUT_PERIOD = Duration.ofSeconds(5);
+
     /// With one more entry and the backlog, a batch is still within the services' limit of 2 MB.
     private static final int BYTES_MAX = 1_100 * 1024;
 
@@ -20,13 +22,41 @@ final class BatchPolicy {
 
     private static final Duration LEGACY_PERIOD = Duration.ofSeconds(10);
 
+    private static final Duration LINGER_STEP = Duration.ofMillis(25);
+    private static final Duration LINGER_MAX = Duration.ofMillis(500);
+
+    /// Entries that arrive at least this fast are a burst.
+    private static final int BURST_PER_STEP = 10;
+
     private long legacyUntilNanos = System.nanoTime();
     private boolean isLegacy;
-    private boolean isBacklogWanted;
-    private int entriesMax = ENTRIES_MAX;
+    private boolean isBacklogWanted = true;
+    private long soldOutUntilNanos = legacyUntilNanos;
+
+    /// Waits for a fuller batch while entries pour in. Otherwise the first few winners of an
+    /// opening would leave alone, and their sagas would take the processors from the undecided
+    /// crowd.
+    ///
+    /// @param queued returns the current length of the queue
+    void lingerDuringBurst(IntSupplier queued) throws InterruptedException {
+        long deadline = System.nanoTime() + LINGER_MAX.toNanos();
+        int before = 0;
+        while (queued.getAsInt() < entriesMax() && System.nanoTime() - deadline < 0) {
+            Thread.sleep(LINGER_STEP);
+            int now = queued.getAsInt();
+            if (now - before < BURST_PER_STEP) {
+                return;
+            }
+            before = now;
+        }
+    }
 
     boolean isFull(int entries, int bytes) {
-        return entries >= entriesMax || bytes > (isLegacy ? LEGACY_BYTES_MAX : BYTES_MAX);
+        return entries >= entriesMax() || bytes > (isLegacy ? LEGACY_BYTES_MAX : BYTES_MAX);
+    }
+
+    private int entriesMax() {
+        return System.nanoTime() - soldOutUntilNanos < 0 ? ENTRIES_WHEN_SOLD_OUT : ENTRIES_MAX;
     }
 
     boolean listsBacklog() {
@@ -43,8 +73,8 @@ final class BatchPolicy {
                 refused != null
                         && 2 * refused.cardinality() >= queued
                         && outcomes.atOnce().getLast() instanceof EntryOutcome.Answered(var last)
-                        && last.status() == HttpStatus.CONFLICT.value();
-        entriesMax = isSoldOut ? ENTRIES_WHEN_SOLD_OUT : ENTRIES_MAX;
+                        && last.body().contains("\"SOLD_OUT\"");
+        soldOutUntilNanos = System.nanoTime() + (isSoldOut ? SOLD_OUT_PERIOD.toNanos() : 0);
         isLegacy = System.nanoTime() - legacyUntilNanos < 0;
     }
 

@@ -17,7 +17,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.PriorityBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -52,13 +51,11 @@ final class EntryQueue {
     /// The queue keeps resending an entry for this long if its service cannot decide it yet.
     private static final Duration REPEATED_FOR = Duration.ofSeconds(4);
 
-    private final BlockingQueue<Waiting> queue =
-            new PriorityBlockingQueue<>(
-                    BatchPolicy.ENTRIES_MAX, Comparator.comparingLong(it -> it.place));
+    private final BlockingQueue<Waiting> queue = inArrivalOrder();
 
     /// The service sets entries to allocations aside. They may have to wait for a lock, and must
     /// hold up neither a release nor the watermark.
-    private final BlockingQueue<Waiting> sideQueue = new LinkedBlockingQueue<>();
+    private final BlockingQueue<Waiting> sideQueue = inArrivalOrder();
 
     /// All entries that are being checked, wait in the queue, are being sent or committed, or will
     /// be sent again, oldest first.
@@ -90,6 +87,11 @@ final class EntryQueue {
         this.clock = clock;
         this.kind = kind;
         this.batches = batches;
+    }
+
+    private static BlockingQueue<Waiting> inArrivalOrder() {
+        return new PriorityBlockingQueue<>(
+                BatchPolicy.ENTRIES_MAX, Comparator.comparingLong(it -> it.place));
     }
 
     /// Gives an entry its time and its place. The caller has to let it [Waiting#join], or complete
@@ -157,7 +159,10 @@ final class EntryQueue {
             throws InterruptedException {
         List<Waiting> batch = new ArrayList<>();
         int bytes = 0;
-        for (var next = source.take(); next != null; next = source.poll()) {
+        // The entry goes back, because an older one may join the queue during the linger.
+        source.add(source.take());
+        policy.lingerDuringBurst(source::size);
+        for (var next = source.poll(); next != null; next = source.poll()) {
             // An entry is cancelled when its client has disconnected, and is then not sent.
             if (!next.outcome().isCancelled()) {
                 batch.add(next);

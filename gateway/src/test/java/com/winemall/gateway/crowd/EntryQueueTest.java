@@ -32,8 +32,8 @@ import tools.jackson.databind.json.JsonMapper;
 @Timeout(60)
 class EntryQueueTest {
 
-    private static final EntryOutcome ADMITTED = response(201);
-    private static final EntryOutcome SOLD_OUT = response(409);
+    private static final EntryOutcome ADMITTED = response(201, "{}");
+    private static final EntryOutcome SOLD_OUT = response(409, "{\"code\":\"SOLD_OUT\"}");
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final BlockingQueue<Call> calls = new LinkedBlockingQueue<>();
@@ -142,8 +142,8 @@ class EntryQueueTest {
         return waiting;
     }
 
-    private static EntryOutcome response(int status) {
-        return new EntryOutcome.Answered(new EntryResponse(status, Map.of(), "{}"));
+    private static EntryOutcome response(int status, String body) {
+        return new EntryOutcome.Answered(new EntryResponse(status, Map.of(), body));
     }
 
     private record Call(
