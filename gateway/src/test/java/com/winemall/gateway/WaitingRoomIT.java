@@ -8,14 +8,18 @@ import com.winemall.gateway.crowd.AdmissionQueue;
 import com.winemall.gateway.crowd.LoadMonitor;
 import java.net.InetAddress;
 import java.time.Duration;
+import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.web.server.LocalServerPort;
+import reactor.core.publisher.Mono;
 
 /// These tests stop the control loop, and advance the queue themselves.
 @GatewayTest
@@ -81,6 +85,25 @@ class WaitingRoomIT {
                 .doesNotContain("<script", "/assets/")
                 .hasSizeLessThan(1_500);
         assertThat(Client.of(port).get(PAGE + "?lang=ko").body()).contains("접속 대기 중입니다");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "SOLD_OUT, false, Unpaid bottles may",
+        "SOLD_OUT, true, join the waitlist",
+        "OPEN, true, </h1><label>"
+    })
+    void the_page_says_when_its_release_is_sold_out(
+            String status, boolean hasWaitlist, String expected) {
+        var page = "/events/" + UUID.randomUUID();
+        FakeBackends.ORDERS.script(
+                "/api" + page,
+                _ -> Mono.just(Map.of("status", status, "waitingLine", hasWaitlist)));
+        Client.of(port).get("/api" + page, "Sec-Fetch-Site", "same-origin");
+
+        var response = Client.of(port).get(page, "Accept-Language", "en");
+
+        assertThat(response.body()).containsIgnoringWhitespaces(expected);
     }
 
     @Test

@@ -24,11 +24,11 @@ public class AdmissionJob implements SmartLifecycle {
     /// This many page loads in flight are one unit of congestion.
     private static final double PAGE_LOADS_UNIT = 150;
 
-    /// After buyers had to wait, arrivals get little more than idle processor time. A rush of
-    /// entries is followed by checkouts, which must not find a backlog of page loads.
-    private static final double PAGE_LOADS_UNIT_BEHIND_BUYERS = 15;
+    /// For this long after buyers had to wait, arrivals get only idle processor time. A rush of
+    /// entries is followed by the winners' sagas and checkouts, whose delay the gateway would see
+    /// too late.
+    private static final Duration BUYERS_FIRST = Duration.ofSeconds(15);
 
-    private static final Duration BUYERS_FIRST = Duration.ofSeconds(20);
     private static final double BUYERS_FIRST_CONGESTION = 4;
 
     private static final double SATURATED_CPU_LOAD = 0.9;
@@ -97,8 +97,10 @@ public class AdmissionJob implements SmartLifecycle {
     /// Page loads count only while the processors are saturated. Otherwise they are slow because of
     /// the visitors' networks, and throttling would waste capacity.
     private double pageLoadCongestion() {
-        double unit = buyersFirst.isPositive() ? PAGE_LOADS_UNIT_BEHIND_BUYERS : PAGE_LOADS_UNIT;
-        double congestion = pageLoads.inFlight() / unit;
+        double congestion =
+                buyersFirst.isPositive()
+                        ? Double.POSITIVE_INFINITY
+                        : pageLoads.inFlight() / PAGE_LOADS_UNIT;
         if (congestion < 1) {
             return 0;
         }

@@ -13,6 +13,7 @@ import com.winemall.settings.SharedRead;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
@@ -96,6 +97,11 @@ public class MicroCache {
             fresh.onErrorComplete().contextWrite(context).subscribe();
             return Mono.just(last);
         });
+    }
+
+    /// Returns the recent response that an anonymous visitor may read, without calling a service.
+    public Optional<ServiceCalls.Response> peek(String path) {
+        return Optional.ofNullable(has(path, null) ? recent.getIfPresent(path) : null);
     }
 
     private boolean needsLogin(CachedResource resource) {

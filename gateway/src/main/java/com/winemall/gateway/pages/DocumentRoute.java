@@ -51,13 +51,16 @@ class DocumentRoute implements DirectRoute {
     private final CurrentSettings settings;
     private final Authenticator authenticator;
     private final WaitingRoom room;
+    private final AvailabilityCache availability;
     private final Supplier<WaitingPage> waitingPage;
 
     DocumentRoute(
             HtmlDocuments documents,
             Authenticator authenticator,
             CurrentSettings settings,
-            WaitingRoom room) {
+            WaitingRoom room,
+            AvailabilityCache availability) {
+        this.availability = availability;
         this.room = room;
         this.waitingPage = settings.derive(shop -> new WaitingPage(shop.look()));
         this.settings = settings;
@@ -108,7 +111,11 @@ class DocumentRoute implements DirectRoute {
             case Admission.Waiting waiting ->
                     waitingPage
                             .get()
-                            .send(exchange, documents.languageOf(address, headers), waiting);
+                            .send(
+                                    exchange,
+                                    documents.languageOf(address, headers),
+                                    waiting,
+                                    availability.of(address));
             case Admission.Full full ->
                     waitingPage.get().send(exchange, documents.languageOf(address, headers), full);
         };

@@ -5,6 +5,7 @@ import static org.springframework.web.util.HtmlUtils.htmlEscape;
 
 import com.winemall.contracts.Language;
 import com.winemall.gateway.crowd.Admission;
+import com.winemall.gateway.pages.AvailabilityCache.Availability;
 import com.winemall.gateway.server.NettyExchange;
 import com.winemall.settings.Look;
 import com.winemall.settings.Messages;
@@ -33,6 +34,7 @@ final class WaitingPage {
             header,strong{color:var(--accent);font-weight:600}
             strong{display:block;font-size:3rem}
             h1{font-size:1.5rem}
+            #sold-out{font-weight:600;padding:1rem;border:2px solid var(--accent)}
             progress{width:100%;height:1.5rem;accent-color:var(--accent)}
             """;
 
@@ -51,11 +53,17 @@ final class WaitingPage {
                         + " frame-ancestors 'none'; style-src 'sha256-%s'".formatted(hash(style));
     }
 
-    Mono<Void> send(NettyExchange exchange, Language language, Admission.Waiting waiting) {
+    Mono<Void> send(
+            NettyExchange exchange,
+            Language language,
+            Admission.Waiting waiting,
+            Availability availability) {
         var template = templates.computeIfAbsent(language, this::template);
         var ahead = String.format(language.locale(), "%,d", waiting.ahead());
         var html =
                 template.start()
+                        + notice(language, availability)
+                        + template.label()
                         + ahead
                         + "</strong><progress max=\"100\" value=\""
                         + waiting.percent()
@@ -82,9 +90,18 @@ final class WaitingPage {
         return exchange.send(HttpStatus.SERVICE_UNAVAILABLE.value(), html.getBytes(UTF_8));
     }
 
+    private static String notice(Language language, Availability availability) {
+        return switch (availability) {
+            case OPEN -> "";
+            case SOLD_OUT -> "<p id=\"sold-out\">" + text(language, "soldOut") + "</p>";
+            case WAITLIST -> "<p id=\"sold-out\">" + text(language, "waitlist") + "</p>";
+        };
+    }
+
     private Template template(Language language) {
         return new Template(
-                start(language, "title") + "<label>" + text(language, "ahead") + " <strong>",
+                start(language, "title"),
+                "<label>" + text(language, "ahead") + " <strong>",
                 "</label><p>" + text(language, "text") + "</p></main>",
                 start(language, "fullTitle") + "<p>" + text(language, "fullText") + "</p></main>");
     }
@@ -117,5 +134,5 @@ final class WaitingPage {
     }
 
     /// The HTML before and after a visitor's progress, and the whole page of a full room.
-    private record Template(String start, String end, String full) {}
+    private record Template(String start, String label, String end, String full) {}
 }
