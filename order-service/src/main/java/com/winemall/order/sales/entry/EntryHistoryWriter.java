@@ -3,7 +3,6 @@ package com.winemall.order.sales.entry;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.order.EntryDecided;
-import com.winemall.firstcome.admission.EntryWriter;
 import com.winemall.starter.Outage;
 import com.winemall.starter.Worker;
 import io.micrometer.core.instrument.Counter;
@@ -18,6 +17,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.dao.TransientDataAccessException;
 import org.springframework.stereotype.Component;
 
 /// Adds refusals and waitlist places to the [EntryHistory] in the background (write-behind), with
@@ -85,7 +85,9 @@ class EntryHistoryWriter extends Worker {
                 history.add(batch);
                 return;
             } catch (RuntimeException e) {
-                if (!isRunning() || !EntryWriter.isOutage(e)) {
+                boolean isTransient =
+                        e instanceof TransientDataAccessException || Outage.isCauseOf(e);
+                if (!isRunning() || !isTransient) {
                     drop(batch.size(), e.toString());
                     return;
                 }
