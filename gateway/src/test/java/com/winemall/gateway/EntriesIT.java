@@ -60,6 +60,8 @@ class EntriesIT {
 
     @AfterEach
     void forgetScripts() {
+        // Entries that are still queued would reach the next test's script.
+        awaitWaiting(0);
         FakeBackends.ORDERS.forgetScripts();
         FakeBackends.COUPONS.forgetScripts();
     }

@@ -18,15 +18,14 @@ import com.winemall.coupon.CouponServiceTest;
 import com.winemall.coupon.Mall;
 import com.winemall.coupon.claim.ClaimOutcome.Claimed;
 import com.winemall.coupon.code.NormalizedCode;
-import com.winemall.firstcome.redis.PoolKeys;
+import com.winemall.firstcome.pool.Arrival;
+import com.winemall.firstcome.pool.Lottery;
+import com.winemall.firstcome.redis.PoolScripts;
 import com.winemall.firstcome.upkeep.PoolAudits;
 import com.winemall.firstcome.upkeep.Pools;
 import com.winemall.starter.IdGenerator;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTopic;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -47,9 +46,6 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.springframework.core.io.ClassPathResource;
-import org.springframework.data.redis.core.StringRedisTemplate;
-import org.springframework.data.redis.core.script.RedisScript;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 @CouponServiceTest
@@ -63,7 +59,7 @@ class ClaimIT {
     private final Pools pools;
     private final ClaimService claims;
     private final JdbcClient jdbc;
-    private final StringRedisTemplate redis;
+    private final PoolScripts scripts;
     private final TestClock clock;
     private final IdGenerator ids;
 
@@ -72,14 +68,14 @@ class ClaimIT {
             Pools pools,
             ClaimService claims,
             JdbcClient jdbc,
-            StringRedisTemplate redis,
+            PoolScripts scripts,
             TestClock clock,
             IdGenerator ids) {
         this.mall = mall;
         this.pools = pools;
         this.claims = claims;
         this.jdbc = jdbc;
-        this.redis = redis;
+        this.scripts = scripts;
         this.clock = clock;
         this.ids = ids;
     }
@@ -603,36 +599,21 @@ class ClaimIT {
 
     /// A claim that Redis has admitted and that a crashed instance has not stored.
     private String decidedByADeadInstance(CampaignId campaign, CustomerId customer) {
-        var answer =
-                redis.execute(
-                        RedisScript.of(script("pool") + script("enter"), List.class),
-                        PoolKeys.of(campaign.toString()),
-                        "a dead instance",
-                        "1",
-                        "",
-                        customer.toString(),
-                        "lot",
-                        ids.next().toString(),
-                        "",
-                        "0",
-                        "0",
-                        "",
-                        "ticket",
-                        "",
-                        "1000000",
-                        "",
-                        "[{\"item\":0,\"quantity\":1,\"size\":1}]");
-        var reply = (List<?>) ((List<?>) answer.getLast()).getFirst();
-        return reply.getFirst().toString();
-    }
-
-    private static String script(String name) {
-        try {
-            return new ClassPathResource("com/winemall/firstcome/redis/lua/" + name + ".lua")
-                    .getContentAsString(StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        var arrival =
+                new Arrival(
+                        customer.value(),
+                        ids.next(),
+                        null,
+                        1,
+                        false,
+                        null,
+                        null,
+                        null,
+                        Lottery.WINDOW_MIN);
+        return scripts.enter(campaign.value(), List.of(arrival), null, UUID::toString, () -> "")
+                .replies()
+                .getFirst()
+                .text(0);
     }
 
     private List<ClaimResponse> claimAll(

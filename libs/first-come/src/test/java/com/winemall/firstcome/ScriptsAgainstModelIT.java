@@ -109,7 +109,8 @@ class ScriptsAgainstModelIT {
         private Game(int seed) {
             this.name = "seed " + seed;
             this.random = new Random(seed);
-            this.hasWaitlist = random.nextBoolean();
+            // The first boolean of a Random is true for all small seeds.
+            this.hasWaitlist = seed % 2 == 0;
             this.perPerson = 1 + random.nextInt(3);
             for (int i = 0; i < (seed < GAMES_WITH_ONE_ITEM ? 1 : 3); i++) {
                 model.add(random.nextInt(12), perPerson, hasWaitlist);

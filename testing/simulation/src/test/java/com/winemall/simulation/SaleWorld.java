@@ -258,8 +258,14 @@ final class SaleWorld {
 
     private void tick() {
         // The merchant repeats the request if order-service has died before its commit.
-        if (sale.current().requests() == 0 && sale.current().status() == SaleStatus.SCHEDULED) {
-            network.act(() -> sale.change(LockedSale::schedule));
+        // Unlike the real tables, these have the sale before then, so one wine may have moved on.
+        if (sale.offer().items().stream().anyMatch(SaleWorld::isUnscheduled)) {
+            network.act(() ->
+                    sale.change(it -> {
+                        if (isUnscheduled(it.current())) {
+                            it.schedule();
+                        }
+                    }));
         }
         List.<Supplier<Following>>of(
                         orchestrator::tick,
@@ -275,6 +281,10 @@ final class SaleWorld {
         if (network.isTroubled() || !isOver() || sale.isBallotDue()) {
             network.after(TICK, this::tick);
         }
+    }
+
+    private static boolean isUnscheduled(Sale item) {
+        return item.requests() == 0 && item.status() == SaleStatus.SCHEDULED;
     }
 
     private boolean isOver() {
