@@ -32,6 +32,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -39,7 +40,9 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.springframework.data.redis.RedisConnectionFailureException;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
+import org.springframework.data.redis.core.script.RedisScript;
 
 /// Random calls of the scripts and of a simple model must have the same results.
 @NeedsBackends
@@ -78,6 +81,32 @@ class ScriptsAgainstModelIT {
     @Tag("nightly")
     void the_replies_are_the_same_in_all_games() {
         playEvery(1);
+    }
+
+    @Test
+    void an_outage_between_two_scripts_keeps_the_decisions_of_the_first() {
+        var calls = new AtomicInteger();
+        var failing =
+                new Redis(connections) {
+                    @Override
+                    public List<Object> run(
+                            RedisScript<?> script, List<String> keys, String... arguments) {
+                        if (calls.incrementAndGet() == 2) {
+                            throw new RedisConnectionFailureException("down");
+                        }
+                        return redis.run(script, keys, arguments);
+                    }
+                };
+        var clicks =
+                TestPools.people(3 * PoolScripts.CHUNK).stream().map(TestPools::arrival).toList();
+
+        var entered =
+                new PoolScripts(failing, UUID::randomUUID, FirstComeLimits.DEFAULT)
+                        .enter(new Game(0).poolId, clicks, null, UUID::toString, () -> "seed");
+
+        assertThat(entered.entries()).hasSize(PoolScripts.CHUNK);
+        assertThat(entered.replies().subList(PoolScripts.CHUNK, clicks.size()))
+                .allMatch(it -> it.text(0).equals("NOT_READY"));
     }
 
     private static void playEvery(int step) {

@@ -44,6 +44,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.dao.DataAccessException;
+import org.springframework.dao.DataAccessResourceFailureException;
 import org.springframework.data.redis.core.script.RedisScript;
 
 /// Runs the Lua scripts. Each script is one atomic decision about one pool.
@@ -101,9 +102,23 @@ public class PoolScripts {
                     new ArrayList<>(
                             List.of(writer, CHUNK, microsOrEmpty(watermark), ticketSeeds.get()));
             arguments.addAll(ArrivalArguments.of(chunk, lots));
-            var reply = run(Script.ENTER, poolId, arguments.toArray());
-            ofDraw.addAll(reply.entries(0));
-            reply.replies(1).forEach(it -> replies.add(it.withEntryDecoded()));
+            try {
+                var reply = run(Script.ENTER, poolId, arguments.toArray());
+                ofDraw.addAll(reply.entries(0));
+                reply.replies(1).forEach(it -> replies.add(it.withEntryDecoded()));
+            } catch (DataAccessResourceFailureException e) {
+                if (replies.isEmpty()) {
+                    throw e;
+                }
+                // The winners of the earlier scripts still have to be stored and told.
+                log.atWarn()
+                        .addKeyValue("pool", poolId)
+                        .addKeyValue("reason", e.toString())
+                        .log("batch partly decided; the rest will be retried");
+                replies.addAll(
+                        Collections.nCopies(
+                                chunk.size(), new ScriptReply(poolId, List.of("NOT_READY"))));
+            }
         }
         return new Entered(ofDraw, replies);
     }
