@@ -134,6 +134,16 @@ class WaitingRoomIT {
     }
 
     @Test
+    void a_flood_from_one_address_gets_only_a_few_places() {
+        var script = Client.of(port);
+
+        var tickets = IntStream.range(0, 200).mapToObj(_ -> cookieOf(script.get(PAGE)));
+
+        assertThat(tickets.anyMatch(String::isEmpty)).isTrue();
+        assertThat(cookieOf(Client.of(port).get(PAGE))).startsWith("queue=");
+    }
+
+    @Test
     void a_shared_or_forged_cookie_goes_to_the_back() {
         var owner = Client.of(port);
         var ticket = cookieOf(owner.get(PAGE));

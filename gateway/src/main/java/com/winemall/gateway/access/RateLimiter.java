@@ -61,6 +61,13 @@ public class RateLimiter {
         return permit(local.take(List.of(address)));
     }
 
+    /// Limits the new visitors of an address to the rate of one customer's requests, so that a
+    /// single client cannot use up the admissions of the waiting room.
+    public Permit acquireVisit(Client client) {
+        var address = new Limit("a:v:" + client.network(), settings.ordinary().person());
+        return permit(local.take(List.of(address)));
+    }
+
     /// Limits the API keys that this gateway has to ask user-service about. An address may try as
     /// many as passwords, but from another bucket, so that a wrong key locks no person out.
     public Permit acquireKeyExchange(Client client) {

@@ -33,6 +33,7 @@ record Backlog(List<Item> items) {
         for (var waiting : queued) {
             var sameAs = lastWith.get(Request.of(waiting.entry()));
             if (sameAs != null
+                    && !waiting.outcome().isCancelled()
                     && waiting.isAfter(batch.get(sameAs))
                     && Entry.isPlain(waiting.entry().key())) {
                 var item = new Item(waiting, sameAs);

@@ -23,7 +23,9 @@ final class BatchPolicy {
     private static final Duration LEGACY_PERIOD = Duration.ofSeconds(10);
 
     private static final Duration LINGER_STEP = Duration.ofMillis(25);
-    private static final Duration LINGER_MAX = Duration.ofMillis(500);
+
+    /// Entries of other gateways can overtake a batch while it lingers.
+    private static final Duration LINGER_MAX = Duration.ofMillis(250);
 
     /// Entries that arrive at least this fast are a burst.
     private static final int BURST_PER_STEP = 10;

@@ -44,6 +44,10 @@ public class LoadMonitor implements SmartLifecycle {
     private static final double QUEUEING_UNIT_MILLIS = 150;
     private static final double ENTRIES_UNIT = 200;
 
+    /// Buyers may wait for a slow payment provider, which fewer visitors would not speed up. The
+    /// [AdmissionJob] throttles further only while the processors are saturated.
+    private static final double BUYER_CONGESTION_MAX = 4;
+
     /// The weight of a probe in the moving average of the lag.
     private static final double SMOOTHING = 0.25;
 
@@ -82,7 +86,7 @@ public class LoadMonitor implements SmartLifecycle {
                 Math.max(
                         meanLagMillis / LAG_UNIT_MILLIS,
                         renewalLatency.get().toMillis() / RENEWAL_UNIT_MILLIS);
-        return Math.max(arriving, buyerCongestion());
+        return Math.max(arriving, Math.min(BUYER_CONGESTION_MAX, buyerCongestion()));
     }
 
     /// The part of [#congestion] that delays entries, checkouts, payments and staff.

@@ -4,6 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.winemall.gateway.access.AccessCookie;
 import com.winemall.gateway.access.Authenticator;
+import com.winemall.gateway.access.RateLimiter;
 import com.winemall.gateway.crowd.TicketSigner.Claims;
 import com.winemall.gateway.server.Client;
 import com.winemall.gateway.server.NettyExchange;
@@ -39,6 +40,8 @@ public class WaitingRoom {
     /// Documents for one pass or one member. Navigation within the storefront loads none.
     private static final int SKIPS_PER_WINDOW = 20;
 
+    private static final int FLOOD_REFRESH_SECONDS = 5;
+
     /// The skips by admitted [Ticket] or member id. The window is as long as a ticket's lifetime,
     /// so that a replayed ticket counts as its pass, and does not return to the head of the queue.
     private final Cache<Object, AtomicInteger> skips =
@@ -52,6 +55,7 @@ public class WaitingRoom {
     private final AdmissionJob job;
     private final PageLoadTracker pageLoads;
     private final Authenticator authenticator;
+    private final RateLimiter limits;
     private final TicketSigner signer;
     private final Clock clock;
     private final Timer waits;
@@ -60,6 +64,7 @@ public class WaitingRoom {
             AdmissionQueue queue,
             AdmissionJob job,
             Authenticator authenticator,
+            RateLimiter limits,
             ServiceKeys keys,
             Clock clock,
             PageLoadTracker pageLoads,
@@ -67,6 +72,7 @@ public class WaitingRoom {
         this.pageLoads = pageLoads;
         this.queue = queue;
         this.job = job;
+        this.limits = limits;
         this.authenticator = authenticator;
         this.signer = new TicketSigner(keys.all());
         this.clock = clock;
@@ -82,7 +88,8 @@ public class WaitingRoom {
     /// Decides whether the request gets its document, and sets the cookie. The decision can take
     /// about 25 seconds.
     public Mono<Admission> enter(NettyExchange exchange) {
-        if (!job.isRoomInUse() && queue.tryAdmit()) {
+        // A flood from one address takes no tokens, so it cannot put the room into use.
+        if (!job.isRoomInUse() && (isFlooding(exchange) || queue.tryAdmit())) {
             pageLoads.start(clientOf(exchange));
             return Mono.just(new Admission.Unrestricted());
         }
@@ -109,6 +116,9 @@ public class WaitingRoom {
     }
 
     private Mono<Admission> join(NettyExchange exchange, @Nullable Ticket presented) {
+        if (presented == null && isFlooding(exchange)) {
+            return Mono.just(new Admission.Full(FLOOD_REFRESH_SECONDS));
+        }
         var ticket =
                 presented == null
                         ? new Ticket(
@@ -128,6 +138,10 @@ public class WaitingRoom {
                         case Admission.Full _, Admission.Unrestricted _ -> {}
                     }
                 });
+    }
+
+    private boolean isFlooding(NettyExchange exchange) {
+        return limits.acquireVisit(clientOf(exchange)) instanceof RateLimiter.Permit.Later;
     }
 
     private boolean trySkip(Object holder) {
