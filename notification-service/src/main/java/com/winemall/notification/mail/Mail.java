@@ -45,6 +45,23 @@ public record Mail(
         /// Within this time most customers are back from the provider's page.
         private static final Duration AT_PROVIDER = Duration.ofMinutes(2);
 
+        /// Five emails per second leave most of a new SES account's rate of 14 to other emails.
+        private static final Duration PER_WAITLIST_POSITION = Duration.ofMillis(200);
+
+        private static final int WAITLIST_POSITIONS_AT_ONCE = 50;
+
+        /// Paces the confirmations of a long waitlist by position. Sent at once, thousands of them
+        /// would delay the winners' checkouts and payment requests.
+        ///
+        /// @param position from 1
+        /// @return null if the confirmation is due at once
+        public static @Nullable Schedule ofWaitlistPlace(Instant joinedAt, long position) {
+            return position <= WAITLIST_POSITIONS_AT_ONCE
+                    ? null
+                    : new Schedule(
+                            joinedAt.plus(PER_WAITLIST_POSITION.multipliedBy(position)), null);
+        }
+
         /// Schedules the request to pay for a winner who is still on the page of the sale.
         public static Schedule afterCheckout(Instant now, Instant deadline) {
             return new Schedule(after(CHECKOUT, now, deadline), null);

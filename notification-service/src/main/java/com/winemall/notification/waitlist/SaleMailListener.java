@@ -12,6 +12,7 @@ import com.winemall.notification.mail.MailListener;
 import com.winemall.notification.mail.MailRetention;
 import com.winemall.notification.mail.Mails;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /// Writes mails to customers on the waitlists of sales and on the lists of allocations, and to the
@@ -135,9 +136,16 @@ class SaleMailListener extends MailListener<SaleNotice> {
                     case SaleNotice.RequestNotGranted it ->
                             new OfferMail.RequestNotGranted(it.eventName(), it.wine());
                 },
-                // A reminder is pointless after the end.
-                event instanceof SaleNotice.AllocationEnding it
-                        ? new Mail.Schedule(it.at(), it.until())
-                        : null);
+                scheduleOf(event));
+    }
+
+    private static Mail.@Nullable Schedule scheduleOf(SaleNotice event) {
+        if (event instanceof SaleNotice.WaitlistJoined it) {
+            return Mail.Schedule.ofWaitlistPlace(it.at(), it.position());
+        }
+        // A reminder is pointless after the end.
+        return event instanceof SaleNotice.AllocationEnding it
+                ? new Mail.Schedule(it.at(), it.until())
+                : null;
     }
 }

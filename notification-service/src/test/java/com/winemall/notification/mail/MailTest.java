@@ -5,10 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class MailTest {
+
+    @Test
+    void only_the_confirmations_of_a_long_waitlist_are_paced() {
+        var joinedAt = at("02T15:00");
+
+        assertThat(Mail.Schedule.ofWaitlistPlace(joinedAt, 50)).isNull();
+        assertThat(Mail.Schedule.ofWaitlistPlace(joinedAt, 9_000))
+                .isEqualTo(new Mail.Schedule(at("02T15:30"), null));
+    }
 
     @ParameterizedTest
     @CsvSource({"03T15:00, 03T12:00", "03T09:00, 02T21:00", "02T15:05, 02T15:04"})
