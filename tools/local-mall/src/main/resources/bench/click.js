@@ -17,7 +17,7 @@ async (campaign, clickAt) => {
   const primary = "button.primary:not([aria-disabled=true])";
   const button = campaign ? primary : `button.huge, .offer-bar ${primary}`;
   const refusal = ".offer-bar .notice";
-  const lost = campaign ? ".badge" : `.status-panel.settled, ${refusal}`;
+  const lost = campaign ? ".badge" : `.status-panel.settled, .status-panel p.number, ${refusal}`;
   const won = campaign ? "code" : ".status-panel .countdown";
   await shown(`${button}, ${lost}`);
   find(button)?.click();
