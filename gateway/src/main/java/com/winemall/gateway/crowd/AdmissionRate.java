@@ -9,7 +9,7 @@ import java.time.Duration;
 /// shop's capacity with a short standing queue that keeps the processors busy.
 final class AdmissionRate {
 
-    /// The floor keeps the queue moving, and a small shop on a busy machine out of it.
+    /// The minimum keeps the queue moving, and a small shop on a busy machine out of it.
     static final double MIN = 5;
 
     static final double MAX = 2_000;

@@ -1,6 +1,7 @@
 package com.winemall.gateway.crowd;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// An entry to a sale or a claim of a coupon, as the client has sent it. Its service checks the
@@ -25,20 +26,11 @@ record Entry(
     private static final int FIELD_NAMES_BYTES = 112;
     private static final int ESCAPE_BYTES = 6;
 
-    private static final int PLAIN_LENGTH_MAX = 128;
+    private static final Pattern PLAIN = Pattern.compile("[\\w.:-]{1,128}");
 
     /// Whether a header is absent, or has 1 to 128 ASCII letters, digits and characters of `_.:-`.
     static boolean isPlain(@Nullable String header) {
-        if (header == null) {
-            return true;
-        }
-        for (int i = 0; i < header.length(); i++) {
-            char c = header.charAt(i);
-            if (c > 'z' || !(Character.isLetterOrDigit(c) || "_.:-".indexOf(c) >= 0)) {
-                return false;
-            }
-        }
-        return !header.isEmpty() && header.length() <= PLAIN_LENGTH_MAX;
+        return header == null || PLAIN.matcher(header).matches();
     }
 
     String path() {
