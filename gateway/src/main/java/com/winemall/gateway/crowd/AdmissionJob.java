@@ -21,9 +21,6 @@ public class AdmissionJob implements SmartLifecycle {
     /// The room stays in use for this long, so that a shared cache is not refilled in a short lull.
     private static final Duration COOL_DOWN = Duration.ofSeconds(5);
 
-    /// This many page loads in flight are one unit of congestion.
-    private static final double PAGE_LOADS_UNIT = 150;
-
     /// For this long after buyers had to wait, arrivals get only idle processor time. A rush of
     /// entries is followed by the winners' sagas and checkouts, whose delay the gateway would see
     /// too late.
@@ -98,9 +95,7 @@ public class AdmissionJob implements SmartLifecycle {
     /// the visitors' networks, and throttling would waste capacity.
     private double pageLoadCongestion() {
         double congestion =
-                buyersFirst.isPositive()
-                        ? Double.POSITIVE_INFINITY
-                        : pageLoads.inFlight() / PAGE_LOADS_UNIT;
+                buyersFirst.isPositive() ? Double.POSITIVE_INFINITY : pageLoads.congestion();
         if (congestion < 1) {
             return 0;
         }

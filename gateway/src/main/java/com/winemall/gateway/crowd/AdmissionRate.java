@@ -18,7 +18,7 @@ final class AdmissionRate {
     private static final double INCREASE_PER_SECOND = 100;
 
     /// Limits the decrease, so that a single slow sample costs little throughput.
-    private static final double HALVINGS_PER_SECOND_MAX = 3;
+    private static final double HALVINGS_PER_SECOND_MAX = 5;
 
     /// The samples expire during a long GC pause, which must not look like spare capacity.
     private static final double STEP_SECONDS_MAX = 0.25;

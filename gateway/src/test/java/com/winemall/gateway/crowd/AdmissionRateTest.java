@@ -46,6 +46,6 @@ class AdmissionRateTest {
 
     @Test
     void a_single_slow_sample_costs_little() {
-        assertThat(AdmissionRate.next(500, 1e9, TICK)).isBetween(400.0, 499.0);
+        assertThat(AdmissionRate.next(500, 1e9, TICK)).isBetween(350.0, 499.0);
     }
 }

@@ -17,13 +17,37 @@ class PageLoadTrackerTest {
 
         loads.finish(client(2));
         loads.advance(Duration.ofSeconds(9));
-        assertThat(loads.inFlight()).isEqualTo(2);
+        assertThat(loads.congestion()).isEqualTo(congestion(0, 2)).isPositive();
 
         loads.advance(Duration.ofSeconds(1));
-        assertThat(loads.inFlight()).isZero();
+        assertThat(loads.congestion()).isZero();
+    }
+
+    @Test
+    void the_same_backlog_throttles_a_slow_gateway_but_not_a_fast_one() {
+        assertThat(congestion(30, 300)).isGreaterThan(7);
+        assertThat(congestion(1_000, 300)).isLessThan(1);
+    }
+
+    @Test
+    void a_surge_is_throttled_before_any_page_has_loaded() {
+        assertThat(congestion(0, AdmissionQueue.BURST)).isGreaterThan(6);
+    }
+
+    private static double congestion(int loadsPerSecond, int inFlight) {
+        var loads = new PageLoadTracker();
+        for (int tick = 0; tick < 100; tick++) {
+            for (int page = 0; page < loadsPerSecond / 10; page++) {
+                loads.start(client(page));
+                loads.finish(client(page));
+            }
+            loads.advance(Duration.ofMillis(100));
+        }
+        IntStream.range(0, inFlight).forEach(it -> loads.start(client(it)));
+        return loads.congestion();
     }
 
     private static Client client(int number) {
-        return new Client(null, InetAddress.ofLiteral("10.0.0." + number));
+        return new Client(null, InetAddress.ofLiteral("10.0." + number / 256 + "." + number % 256));
     }
 }
