@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import org.springframework.dao.DataAccessResourceFailureException;
 import org.springframework.dao.QueryTimeoutException;
 import org.springframework.dao.RecoverableDataAccessException;
+import org.springframework.dao.TransientDataAccessException;
 import org.springframework.dao.TransientDataAccessResourceException;
 import org.springframework.jdbc.UncategorizedSQLException;
 import org.springframework.transaction.CannotCreateTransactionException;
@@ -28,6 +29,11 @@ public final class Outage {
         var backOff = new ExponentialBackOff(RETRY_MILLIS, 2);
         backOff.setMaxInterval(RETRY_MILLIS_MAX);
         return backOff;
+    }
+
+    /// Whether a retry can succeed: after an outage, a deadlock or a lock timeout.
+    public static boolean isTransient(Throwable failure) {
+        return failure instanceof TransientDataAccessException || isCauseOf(failure);
     }
 
     public static boolean isCauseOf(Throwable failure) {

@@ -38,7 +38,6 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
-import org.springframework.dao.TransientDataAccessException;
 import org.springframework.transaction.support.TransactionOperations;
 
 /// Stores the entries of many requests in PostgreSQL with one commit.
@@ -163,9 +162,7 @@ public class EntryWriter implements CommitOwner {
 
     /// Whether every entry would fail in this way at the moment.
     public static boolean isOutage(RuntimeException failure) {
-        return failure instanceof GroupCommit.Overloaded
-                || failure instanceof TransientDataAccessException
-                || Outage.isCauseOf(failure);
+        return failure instanceof GroupCommit.Overloaded || Outage.isTransient(failure);
     }
 
     private List<Map<String, String>> writeBatch(List<List<StreamEntry>> requests) {

@@ -17,7 +17,6 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.dao.TransientDataAccessException;
 import org.springframework.stereotype.Component;
 
 /// Adds refusals and waitlist places to the [EntryHistory] in the background (write-behind), with
@@ -85,9 +84,7 @@ class EntryHistoryWriter extends Worker {
                 history.add(batch);
                 return;
             } catch (RuntimeException e) {
-                boolean isTransient =
-                        e instanceof TransientDataAccessException || Outage.isCauseOf(e);
-                if (!isRunning() || !isTransient) {
+                if (!isRunning() || !Outage.isTransient(e)) {
                     drop(batch.size(), e.toString());
                     return;
                 }
