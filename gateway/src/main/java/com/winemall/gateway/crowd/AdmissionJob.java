@@ -80,6 +80,7 @@ public class AdmissionJob implements SmartLifecycle {
         excessRenewals = Math.clamp(excess, 0, AdmissionQueue.BURST);
         boolean isCrowded = queue.size() > 0 || excess > AdmissionQueue.BURST;
         coolDown = isCrowded ? COOL_DOWN : coolDown.minus(elapsed);
+        queue.setBackpressure(load.isFarBehind());
         queue.advance(elapsed, next);
     }
 

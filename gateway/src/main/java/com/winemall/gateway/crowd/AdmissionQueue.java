@@ -38,6 +38,9 @@ public class AdmissionQueue {
     /// if a throttled rate recovers.
     private static final int ASSUMED_RATE_MIN = 150;
 
+    /// Stretches the refresh interval while the refreshes themselves overload the gateway.
+    private static final int BACKPRESSURE_FACTOR = 3;
+
     /// A visitor who is this late is no longer counted. The ticket still restores the place.
     private static final int GRACE_SECONDS = 10;
 
@@ -51,6 +54,7 @@ public class AdmissionQueue {
     private long nowMillis;
     private long sweptAtMillis;
     private int admittedSinceSweep;
+    private boolean isBackpressured;
 
     AdmissionQueue(Quotas quotas) {
         this.quota = quotas.create("waiting-room", PLACES_MAX, PLACES_PER_ADDRESS_MAX);
@@ -112,6 +116,10 @@ public class AdmissionQueue {
         responses.forEach(Runnable::run);
     }
 
+    synchronized void setBackpressure(boolean isOn) {
+        isBackpressured = isOn;
+    }
+
     /// The number of waiting visitors.
     public int size() {
         return (int) quota.used();
@@ -138,7 +146,8 @@ public class AdmissionQueue {
             var hold = all.next();
             if (hold.untilMillis() <= nowMillis) {
                 all.remove();
-                var waiting = waiting(hold.place(), 1);
+                int seconds = isBackpressured ? refreshSeconds(aheadOf(hold.place())) : 1;
+                var waiting = waiting(hold.place(), seconds);
                 responses.add(() -> hold.result().complete(waiting));
             }
         }
@@ -191,7 +200,9 @@ public class AdmissionQueue {
     /// A visitor near the head returns early, because the next request is held.
     private int refreshSeconds(int ahead) {
         double seconds = ahead / Math.max(ASSUMED_RATE_MIN, 1.5 * rate);
-        return Math.clamp((long) (ahead < HEAD ? seconds / 2 : seconds), 1, REFRESH_SECONDS_MAX);
+        int interval =
+                Math.clamp((long) (ahead < HEAD ? seconds / 2 : seconds), 1, REFRESH_SECONDS_MAX);
+        return isBackpressured ? BACKPRESSURE_FACTOR * interval : interval;
     }
 
     private void keep(Place place, int seconds) {

@@ -96,6 +96,11 @@ public class LoadMonitor implements SmartLifecycle {
                 queues.queueingDelay().toMillis() / QUEUEING_UNIT_MILLIS);
     }
 
+    /// Whether the event loops have been a second late on average. A single GC pause is not enough.
+    synchronized boolean isFarBehind() {
+        return meanLagMillis > Priority.BROWSING.lagMax.toMillis();
+    }
+
     /// Records a successful renewal. Failures do not count, so an outage throttles no visitor.
     void recordRenewal(long startNanos) {
         renewalLatency.recordSince(startNanos);

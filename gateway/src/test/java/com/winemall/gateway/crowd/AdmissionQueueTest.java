@@ -84,6 +84,19 @@ class AdmissionQueueTest {
     }
 
     @Test
+    void backpressure_stretches_the_refresh_interval_and_keeps_the_places() {
+        queue.advance(Duration.ZERO, 100);
+        queue.setBackpressure(true);
+
+        var requests = IntStream.rangeClosed(0, 4_000).mapToObj(this::refresh).toList();
+        queue.advance(Duration.ofSeconds(25), 0);
+
+        assertThat(requests.get(1_500)).isCompletedWithValue(new Waiting(1_500, 0, 15));
+        assertThat(requests.getLast()).isCompletedWithValue(new Waiting(4_000, 0, 78));
+        assertThat(queue.size()).isEqualTo(4_001);
+    }
+
+    @Test
     void a_new_visitor_does_not_overtake_a_queue_that_is_between_refreshes() {
         IntStream.range(0, 100).forEach(it -> refresh(it).cancel(true));
         queue.advance(Duration.ofSeconds(1), 20);
