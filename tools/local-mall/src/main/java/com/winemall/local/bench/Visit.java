@@ -175,7 +175,7 @@ final class Visit {
         }
         var order = hasWon && sale.isRelease() ? field(answer.body(), "orderId") : null;
         if (order != null) {
-            awaitPayable(order, answer.isPushed(), clickAt + PATIENCE);
+            awaitPayable(order, answer.isPushed(), now() + PATIENCE);
         }
         if (hasWon) {
             results.wins.addSince(clickAt);
