@@ -31,13 +31,13 @@ find_jdk_25() {
     fi
   done
   cat >&2 <<END
-WineMall needs a JDK 25 or newer, and has found none on this machine. Install one in any of these ways:
+WineMall requires JDK 25 or newer, but none was found. To install it:
 
   Debian 13, Ubuntu   sudo apt install openjdk-25-jdk-headless
   macOS               brew install --cask temurin@25
   any system          download Temurin 25 from https://adoptium.net, and unpack it
 
-If it is not found afterwards, set JAVA_HOME to its directory.
+If it is still not found, set JAVA_HOME to its directory.
 END
   return 1
 }

@@ -333,9 +333,9 @@ test("the page remembers the list that it saw before the round, and checks the d
   const page = await check(ballot, ballot.receipts[0]);
 
   expect(page.querySelector(".success").textContent).toContain("Your place is 3 of 4");
-  expect(page.textContent).toContain("Almaviva: you asked for 2.");
-  expect(page.textContent).toContain("we could not foresee the order of the remaining lots");
-  expect(page.textContent).toContain("We excluded 1 lot from the draw");
+  expect(page.textContent).toContain("Almaviva: you requested 2.");
+  expect(page.textContent).toContain("we could not foresee the order of the remaining entries");
+  expect(page.textContent).toContain("We excluded 1 entry from the draw");
   const changed = open(publish({ changeLots: (lots) => lots.slice(1) }));
   expect(changed.textContent).toContain("not the one that this browser first saw");
 });
@@ -353,7 +353,7 @@ test("the page is green only for the reader's own lot, if that takes part", asyn
     return page.querySelector("[role=status] .warning").textContent;
   };
 
-  expect(await warningOf("")).toContain("Your lot was not checked");
+  expect(await warningOf("")).toContain("Your entry was not checked");
   expect(await warningOf(ofExcluded.receipts[0])).toContain("we excluded it from the draw");
   member.set({ id: "another" });
   expect(await warningOf(ballot.receipts[0])).toContain("it belongs to another account");
@@ -381,16 +381,16 @@ test("page and script show an order that staff have cancelled", async () => {
   const { textContent } = await check(ballot, ballot.receipts[0]);
 
   expect(textContent).toContain("the draw gives you 1. Ordered: 1. Cancelled by our staff: 1.");
-  expect(textContent).toContain("Not every bottle went by the draw.");
+  expect(textContent).toContain("Some bottles were not allocated according to the draw.");
   expect(inScript(ballot).stderr).toMatch(/NOT EVERY BOTTLE.*\n.*place 3: cancelled 1 by staff/);
 });
 
 test.each([
-  ["deleted", undefined, "We have no entry of yours"],
+  ["deleted", undefined, "We have no record of your entry"],
   [
     "changed",
     publish({ claims: { items: [1, 0] } }).receipts[0],
-    "differs from the signed receipt",
+    "does not match the signed receipt",
   ],
 ])("the browser keeps the receipt of an entry that the shop has %s", (_, shown, words) => {
   const [receipt] = publish().receipts;

@@ -52,7 +52,7 @@ const printedIn = (elements, count) =>
  * No noun and no verb belongs here.
  */
 const INVARIABLE = {
-  en: /^(after|and|at|back|done|for|from|in|more|not|of|or|to|too|left|found|missing|paid|sold|taken|written|\w+ed|g|s|min|MB)$/,
+  en: /^(after|and|at|back|done|for|from|in|more|not|of|on|or|to|too|left|found|missing|paid|sold|taken|written|\w+ed|g|s|min|MB)$/,
   fr: /^(à|après|au|avec|dans|de|en|et|ou|par|pour|sur|g|s|min|Mo)$/,
 };
 

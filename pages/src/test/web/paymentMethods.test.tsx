@@ -24,7 +24,7 @@ test("a sale can limit a way to a group, but has to keep one for all customers",
         .click(),
     );
 
-  await tick("The same as");
+  await tick("Use shop default");
   await tick("Club");
   expect(onChoose).toHaveBeenLastCalledWith([
     { way: "PROVIDER", groupIds: [] },
@@ -35,6 +35,6 @@ test("a sale can limit a way to a group, but has to keep one for all customers",
   await tick("Online");
   expect(form.checkValidity()).toBe(false);
 
-  await tick("The same as");
+  await tick("Use shop default");
   expect(onChoose).toHaveBeenLastCalledWith([]);
 });

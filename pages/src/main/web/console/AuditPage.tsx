@@ -83,7 +83,7 @@ export function AuditPage() {
           latest.data?.ranAt && <span>{text.checkedAt({ at: seconds(latest.data.ranAt) })}</span>
         }
       >
-        {broken > 0 && <Runbook section="the-audit-does-not-hold" />}
+        {broken > 0 && <Runbook section="audit-failures" />}
         <Table label={text.alwaysHolds}>
           <tbody>
             {checks.map(({ ruleId, title, holds, detail }) => (

@@ -89,7 +89,7 @@ export function DatabaseNotices() {
             ))}
           </ul>
           {losses.some(({ service }) => service in EFFECTS) && <p>{text.databases.shipping}</p>}
-          <Runbook section="a-database-has-lost-data" />
+          <Runbook section="database-data-loss" />
           <div class="row">
             <a href={paths.audit}>{text.databases.toAudit}</a>
             <ConfirmButton
@@ -123,7 +123,7 @@ export function DatabaseNotices() {
               .join(" ")}{" "}
             {text.databases.clocksEffect}
           </p>
-          <Runbook section="clocks-differ" />
+          <Runbook section="clock-skew" />
         </section>
       )}
     </>

@@ -96,7 +96,7 @@ export function DeadLettersPage() {
           ]}
         />
       </SearchForm>
-      <Runbook section="dead-letters" />
+      <Runbook section="replay-dead-letters" />
       <Rows
         title={text.areas.deadLetters}
         path={apiPath("/api/dead-letters", { ...search, size: 25 })}

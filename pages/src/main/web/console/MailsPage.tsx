@@ -62,7 +62,7 @@ export function MailsPage() {
         />
       </SearchForm>
       {has("ADMIN") && ["FAILED", "IN_DOUBT"].includes(query.get("status") ?? "") && (
-        <Runbook section="mails-do-not-leave" />
+        <Runbook section="emails-not-sent" />
       )}
       <Rows
         title={text.areas.mails}

@@ -5,9 +5,13 @@ import runbook from "../../../../../docs/runbook.md";
 import { Table } from "./Board";
 import { text } from "./text";
 
-/** The runbook's sections, by the anchors that links to them have. */
+/** Keeps links from deployed alert rules working after a heading is renamed. */
+const LEGACY_ANCHOR = /^<a id="[^"]+"><\/a>$/gm;
+
+/** The runbook's sections, by heading anchor. */
 const SECTIONS = new Map(
   runbook
+    .replace(LEGACY_ANCHOR, "")
     .split(/^## /m)
     .slice(1)
     .map((section) => {

@@ -82,7 +82,7 @@ export function SystemPage() {
           <h1>{verdict}</h1>
           <p class="soft">{text.updatesItself}</p>
           <PaymentsLink faults={payments} />
-          {silent.size > 0 && <Runbook section="a-part-is-down" />}
+          {silent.size > 0 && <Runbook section="service-down" />}
         </header>
         <Section title={text.perMinute} span={8}>
           {sagas.data && (

@@ -95,7 +95,7 @@ const Failures = ({ of: failures }: { of: Api["InvoiceFailure"][] }) => (
         ))}
       </tbody>
     </Table>
-    <Runbook section="invoices-are-not-issued" />
+    <Runbook section="invoices-not-issued" />
   </Section>
 );
 

@@ -215,7 +215,7 @@ function WhyStuck({ saga }: { saga: Saga }) {
           {saga.stuckReason}
         </p>
       </details>
-      <Runbook section="a-saga-is-stuck" />
+      <Runbook section="stuck-sagas" />
     </Section>
   );
 }

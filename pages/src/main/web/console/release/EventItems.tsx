@@ -108,7 +108,7 @@ function Bottles({ event, item, reload }: ItemProps) {
       <CaseNotice of={wine} />
       {item.missing && <p class="notice danger">{text.missing({ units: item.missing })}</p>}
       {event.reason && !itemsOf(event).some((it) => it.missing) && (
-        <Runbook section="a-sale-event-is-not-open" />
+        <Runbook section="release-not-open" />
       )}
     </Section>
   );

@@ -9,9 +9,9 @@ const element = (id) => document.getElementById(id);
 const FAULTS = {
   KILL: t('Kill', '강제 종료'),
   START: t('Start', '시작'),
-  CUT_OFF: t('Cut off for 30 s', '30초 동안 끊기'),
-  SLOW_SUPPLIER: t('Slow the supplier', '공급처 늦추기'),
-  FAST_SUPPLIER: t('Speed the supplier up', '공급처 되돌리기'),
+  CUT_OFF: t('Pause for 30 s', '30초 동안 끊기'),
+  SLOW_SUPPLIER: t('Slow down supplier', '공급처 늦추기'),
+  FAST_SUPPLIER: t('Restore supplier speed', '공급처 되돌리기'),
   DECLINE_CARDS: t('Decline cards', '카드 거절하기'),
   ACCEPT_CARDS: t('Accept cards', '카드 승인하기'),
 };
@@ -22,7 +22,7 @@ const STATES = {
   'not ready': t('not ready', '준비 안 됨'),
   failed: t('failed', '실패'),
   stopped: t('stopped', '멈춤'),
-  'cut off': t('cut off', '끊김'),
+  'cut off': t('paused', '끊김'),
 };
 
 const NAMES = {
@@ -35,8 +35,8 @@ const PURCHASES = {
   PAID: t('paid', '결제 완료'),
   DECLINED: t('card declined', '카드 거절'),
   SOLD_OUT: t('sold out', '품절'),
-  WAITING: t('accepted, decided later', '접수, 나중에 결정'),
-  FAILED: t('no answer, tried again', '응답 없음, 다시 시도'),
+  WAITING: t('accepted, pending', '접수, 나중에 결정'),
+  FAILED: t('no response, retried', '응답 없음, 다시 시도'),
 };
 
 const make = (tag, text, properties = {}) =>
@@ -54,7 +54,7 @@ async function refresh() {
     element('login').firstElementChild.href = `http://${location.hostname}:${port}/console`;
     say('');
   } else {
-    say(answer ? await answer.text() : t('The panel does not answer', '이 화면의 서버가 응답하지 않습니다'));
+    say(answer ? await answer.text() : t('The fault injection server is not responding', '이 화면의 서버가 응답하지 않습니다'));
   }
 }
 
@@ -92,7 +92,7 @@ function told({ checkedAt, waiting }) {
   const time = new Date(checkedAt).toLocaleTimeString();
   const checked = t(`Checked at ${time}.`, `${time} 점검.`);
   return waiting
-    ? `${checked} ${t(`Orders are catching up: ${waiting} rules wait for them.`,
+    ? `${checked} ${t(`Orders are catching up. Pending checks: ${waiting}.`,
       `밀린 주문을 처리하는 중이라 규칙 ${waiting}개를 기다립니다.`)}`
     : checked;
 }

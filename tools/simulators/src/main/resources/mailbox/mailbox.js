@@ -26,7 +26,7 @@ async function refresh() {
     return;
   }
   if (!answer?.ok) {
-    element('count').textContent = 'The mailbox does not answer';
+    element('count').textContent = 'The mailbox is not responding';
     return;
   }
   const mails = await answer.json();
@@ -52,7 +52,7 @@ function query() {
 
 function list(mails, total) {
   const last = offset + mails.length;
-  const count = total === 0 ? 'No mails' : `${offset + 1} to ${last} of ${total}`;
+  const count = total === 0 ? 'No emails' : `${offset + 1} to ${last} of ${total}`;
   if (element('count').textContent !== count) {
     element('count').textContent = count;
   }
@@ -211,7 +211,7 @@ element('filter').addEventListener('submit', (event) => event.preventDefault());
 element('newer').addEventListener('click', () => turn(-1));
 element('older').addEventListener('click', () => turn(1));
 element('empty').addEventListener('click', async () => {
-  if (confirm('Throw all mails away?')) {
+  if (confirm('Delete all emails?')) {
     await fetch('api/messages', { method: 'DELETE' });
     history.replaceState(null, '', location.pathname);
     show(null);

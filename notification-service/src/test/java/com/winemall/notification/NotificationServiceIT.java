@@ -214,12 +214,12 @@ class NotificationServiceIT {
 
         var mail = awaitMail();
         assertThat(mail.subject())
-                .isEqualTo("[Test Cellar] Your wines are set aside. Please complete your payment.");
+                .isEqualTo("[Test Cellar] Your wines are reserved. Please complete your payment.");
         assertThat(mail.text())
                 .contains("Dear Jane,")
                 .contains("Please pay by: Thursday, 5 March 2026, 14:05 (Korean Standard Time)")
                 .contains("- 바롤로 2019, ₩90,000 x 2 = ₩180,000")
-                .contains("Total as ordered: ₩170,000");
+                .contains("Order total: ₩170,000");
     }
 
     @ParameterizedTest
@@ -302,7 +302,7 @@ class NotificationServiceIT {
         assertThat(mail.text())
                 .contains(
                         "in 2 parcels",
-                        "Tracking number: 1\nTrack the parcel: https://carrier.test/?a=b&n=1\nTracking number: 2\n");
+                        "Tracking number: 1\nTrack parcel: https://carrier.test/?a=b&n=1\nTracking number: 2\n");
         assertThat(mail.html()).containsOnlyOnce("href=\"https://carrier.test/").contains(">2<");
     }
 
@@ -318,7 +318,7 @@ class NotificationServiceIT {
         assertThat(list("?orderId=" + order).at("/page/totalElements").asInt()).isEqualTo(2);
         assertThat(SES.mailsTo(address))
                 .extracting(
-                        mail -> mail.text().contains("Our staff changed"),
+                        mail -> mail.text().contains("We updated"),
                         mail -> mail.text().contains("Deliver to: 2 Sejong-daero"))
                 .containsExactlyInAnyOrder(tuple(true, true), tuple(false, false));
     }
@@ -339,7 +339,7 @@ class NotificationServiceIT {
         OUTCOMES.send(canceled(CancelReason.OVERDUE, List.of(), null));
 
         sending.await().until(() -> SES.mailsTo(address).size() == 2);
-        assertThat(SES.mailsTo(address).getLast().text()).contains("You did not pick it up by");
+        assertThat(SES.mailsTo(address).getLast().text()).contains("It was not picked up by");
         awaitListed(order, "WITHDRAWN");
     }
 
@@ -437,9 +437,10 @@ class NotificationServiceIT {
         OUTCOMES.send(canceled(CancelReason.OVERDUE, List.of(), null));
 
         sending.await().until(() -> SES.mailsTo(address).size() == 3);
-        assertThat(SES.mailsTo(address).get(1).text()).contains("more time", "5 March 2096");
+        assertThat(SES.mailsTo(address).get(1).text())
+                .contains("extended your pick-up deadline", "5 March 2096");
         assertThat(SES.mailsTo(address).get(2).text())
-                .contains("did not pick it up by Monday, 5 March 2096");
+                .contains("was not picked up by Monday, 5 March 2096");
     }
 
     @Test
@@ -753,7 +754,7 @@ class NotificationServiceIT {
         USERS.send(changed(2, false, given));
 
         assertThat(awaitMail().text())
-                .contains("You have agreed that Test Cellar may send you advertising")
+                .contains("You have agreed to receive marketing emails from Test Cellar")
                 .contains("/api/advertising/unsubscribe?token=token-of-jane");
 
         USERS.send(
@@ -1009,11 +1010,11 @@ class NotificationServiceIT {
         sending.await().until(() -> SES.mailsTo(address).size() >= 5);
         assertThat(SES.mailsTo(address).stream().map(SesServer.Request::subject))
                 .containsExactlyInAnyOrder(
-                        "[Test Cellar] 3 bottles are yours: Spring",
+                        "[Test Cellar] 3 bottles are reserved for you: Spring",
                         "[Test Cellar] You can request bottles: Spring",
-                        "[Test Cellar] Reminder: 1 bottle is still yours: Spring",
+                        "[Test Cellar] Reminder: 1 bottle is still reserved for you: Spring",
                         "[Test Cellar] Our offer has been withdrawn: Spring",
-                        "[Test Cellar] We could not meet your request: Spring");
+                        "[Test Cellar] We could not fulfil your request: Spring");
         assertThat(SES.mailsTo(address))
                 .anySatisfy(mail ->
                         assertThat(mail.text())
@@ -1072,12 +1073,12 @@ class NotificationServiceIT {
         sending.await().until(() -> SES.mailsTo(address).size() >= 6);
         assertThat(SES.mailsTo(address).stream().map(SesServer.Request::subject))
                 .containsExactlyInAnyOrder(
-                        "[Test Cellar] The sale has been called off: Noon",
-                        "[Test Cellar] You are in the queue: Barolo",
-                        "[Test Cellar] You are in the queue: Noon",
-                        "[Test Cellar] Sorry, none were left: Noon",
-                        "[Test Cellar] You are in the queue: Spring",
-                        "[Test Cellar] Sorry, none were left: Spring");
+                        "[Test Cellar] Sale cancelled: Noon",
+                        "[Test Cellar] You are on the waitlist: Barolo",
+                        "[Test Cellar] You are on the waitlist: Noon",
+                        "[Test Cellar] Waitlist closed: Noon",
+                        "[Test Cellar] You are on the waitlist: Spring",
+                        "[Test Cellar] Waitlist closed: Spring");
     }
 
     @Test
@@ -1529,7 +1530,7 @@ class NotificationServiceIT {
             var told = (WinnerTold) replies.await(it -> it.key().equals(order.toString()));
             assertThat(told.at()).isAfter(addressKnown);
             assertThat(SES.mailsTo(address))
-                    .anyMatch(it -> it.subject().contains("a winner of the ballot"));
+                    .anyMatch(it -> it.subject().contains("a ballot winner"));
         }
     }
 

@@ -191,7 +191,7 @@ class TellingCustomersIT {
                 .allSatisfy(it -> assertThat(kindsTo(it)).isEmpty());
         assertThat(mail(both, 1).text())
                 .contains("you asked us to remind you", "₩70,000", "/events/" + release);
-        assertThat(mail(subscribed, 1).text()).contains("No more emails about this wine");
+        assertThat(mail(subscribed, 1).text()).contains("Unsubscribe from emails about this wine");
         assertThat(
                         call(GET, "/api/release-reminders", TestTokens.customer(asked), null, 200)
                                 .findValuesAsString("eventId"))
@@ -205,7 +205,7 @@ class TellingCustomersIT {
 
         opensIn(Duration.ofDays(2));
         timer.run();
-        assertThat(mail(customer, 1).text()).contains("The time of this release has changed");
+        assertThat(mail(customer, 1).text()).contains("This release has been rescheduled");
         opensIn(Duration.ofDays(1));
         timer.run();
 
@@ -229,7 +229,8 @@ class TellingCustomersIT {
         timer.run();
 
         assertThat(kindsTo(asked)).containsExactly("EVENT_CALLED_OFF");
-        assertThat(mail(asked, 1).text()).contains("call off Barolo", "The ship is late.");
+        assertThat(mail(asked, 1).text())
+                .contains("cancel the sale of Barolo", "The ship is late.");
         assertThat(kindsTo(subscribed)).isEmpty();
         assertThat(
                         call(PUT, reminder(), TestTokens.customer(asked), null, 409)
@@ -246,7 +247,7 @@ class TellingCustomersIT {
         SERVICES.sales.remove(release);
         timer.run();
 
-        assertThat(mail(asked, 1).subject()).endsWith("The sale has been called off: Barolo");
+        assertThat(mail(asked, 1).subject()).endsWith("Sale cancelled: Barolo");
         call(PUT, reminder(), TestTokens.customer(asked), null, 404);
     }
 
@@ -269,11 +270,11 @@ class TellingCustomersIT {
         opensIn(Duration.ofDays(1));
         corrections.run();
         corrections.run();
-        assertThat(mail(told, 3).text()).contains("have changed since our last email", "Opens: ");
+        assertThat(mail(told, 3).text()).contains("rescheduled since our last email", "Opens: ");
         store(now.plus(Duration.ofDays(1)), "Corked.");
         corrections.run();
 
-        assertThat(mail(told, 4).subject()).endsWith("called off: Barolo");
+        assertThat(mail(told, 4).subject()).endsWith("Sale cancelled: Barolo");
         assertThat(kindsTo(newcomer)).isEmpty();
     }
 

@@ -122,7 +122,7 @@ class InvoiceMailsIT {
 
         ORDERS.send(new OrderCollected(order, 9, customer, TestClock.now()));
 
-        assertThat(awaitMails(1).getFirst().subject()).contains("You have picked up");
+        assertThat(awaitMails(1).getFirst().subject()).contains("has been picked up");
         SERVICES.invoicesAnswer.complete(null);
         awaitMails(invoices + 1);
     }

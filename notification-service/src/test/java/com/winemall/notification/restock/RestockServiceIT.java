@@ -730,7 +730,7 @@ class RestockServiceIT {
         OUTCOMES.send(completed(newOrder(), TestClock.now().plusSeconds(1), true));
 
         awaitMails(jane, "RESERVATION_SERVED", 1);
-        assertThat(SES.mailsTo(address(jane)).getFirst().subject()).contains("It is your turn");
+        assertThat(SES.mailsTo(address(jane)).getFirst().subject()).contains("is now available");
     }
 
     @Test

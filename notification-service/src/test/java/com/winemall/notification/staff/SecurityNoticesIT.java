@@ -83,7 +83,7 @@ class SecurityNoticesIT {
 
         SERVICES.isDown = false;
         assertThat(awaitMails(administrator, 1).getFirst())
-                .contains("was given another role", "lee@example.com", "Role: Accounting", "Kim");
+                .contains("role was changed", "lee@example.com", "Role: Accounting", "Kim");
         assertThat(awaitMails(removed, 1).getFirst()).contains("역할: 회계");
 
         LINKS.send(change);
@@ -122,7 +122,7 @@ class SecurityNoticesIT {
                 .satisfiesExactlyInAnyOrder(
                         text -> assertThat(text).contains("A webhook was added."),
                         text -> assertThat(text).contains("A webhook was changed."),
-                        text -> assertThat(text).contains("The secret of a webhook was replaced."));
+                        text -> assertThat(text).contains("A webhook secret was rotated."));
     }
 
     private String call(HttpMethod method, String path, String token, int status) {

@@ -104,13 +104,13 @@ class AnnouncementMailsTest {
     void an_announcement_from_france_names_the_price_per_litre_of_a_case() {
         var wine = new WineLookup(CHABLIS.productId(), CHABLIS.title(), 12_000, 6, 750, true, 5);
         var mail = announcement(null, SaleContents.shownAt(wine, 9_000));
-        assertThat(write(mail, Language.ENGLISH).text()).doesNotContain("a litre");
+        assertThat(write(mail, Language.ENGLISH).text()).doesNotContain("per litre");
 
         settings =
                 settings.with(
                         new ShopRegion("FR", settings.zone(), Currency.getInstance("EUR"), 14));
 
-        assertThat(write(mail, Language.ENGLISH).text()).contains("€20.00 a litre");
+        assertThat(write(mail, Language.ENGLISH).text()).contains("€20.00 per litre");
     }
 
     @Test
@@ -133,7 +133,7 @@ class AnnouncementMailsTest {
                         new ShopRegion("FR", settings.zone(), Currency.getInstance("EUR"), 14));
 
         for (var mail : mails) {
-            assertThat(write(mail, Language.ENGLISH).text()).contains("(€20.00 a litre)");
+            assertThat(write(mail, Language.ENGLISH).text()).contains("(€20.00 per litre)");
             assertThat(write(mail, Language.KOREAN).text()).contains("(1리터당 €20.00)");
             assertThat(write(mail, new Language("fr")).text()).contains("20,00", "le litre)");
         }
@@ -150,16 +150,16 @@ class AnnouncementMailsTest {
                         Be quick.
 
                         Barolo 2019
-                        ₩90,000 a bottle
+                        ₩90,000 per bottle
 
-                        Opens for invited customers: Thursday, 5 March 2026, 14:05 (Korean Standard Time)
-                        Opens for all customers: Thursday, 5 March 2026, 15:05 (Korean Standard Time)
+                        Early access for invited customers: Thursday, 5 March 2026, 14:05 (Korean Standard Time)
+                        Opens to everyone: Thursday, 5 March 2026, 15:05 (Korean Standard Time)
 
-                        You can enter the draw from Thursday, 5 March 2026, 14:00 (Korean Standard Time). Every entry before the opening has the same chance, so there is no need to hurry.
+                        You can enter the draw from Thursday, 5 March 2026, 14:00 (Korean Standard Time). Every entry made before the release opens has the same chance, so there is no need to hurry.
 
-                        This release is only for customers who have bought from us before.
+                        This release is limited to returning customers.
 
-                        Go to the release: %s/events/%s
+                        View release: %s/events/%s
                         """
                                 .formatted(SHOP, SALE));
         assertThat(email.html()).contains("Only 60 &lt;bottles&gt;.");
@@ -274,11 +274,11 @@ class AnnouncementMailsTest {
         assertThat(requested.subject()).isEqualTo("[Test Cellar] New time: Barolo 2019");
         assertThat(requested.text())
                 .contains(
-                        "The time of this release has changed",
-                        "shared out by a draw",
+                        "This release has been rescheduled",
+                        "allocated by a draw",
                         "the draw from Thursday, 5 March 2026, 14:00",
-                        "accounts that were confirmed before Thursday",
-                        ", and for customers who have bought")
+                        "accounts confirmed before Thursday",
+                        " and returning customers")
                 .doesNotContain("first come");
         assertThat(requested.html()).contains(PICTURE);
         assertThat(requested.unsubscribe()).isNull();

@@ -84,7 +84,7 @@ class MustacheEmailWriterTest {
                 .containsPattern("Received at: .*2026.*:07");
         assertThat(write(confirmed, HANEUL).html()).contains("바롤로, 6병들이 2묶음", "접수 일시: 2026");
         assertThat(write(refused, JANE).text())
-                .contains("cannot accept the return of this wine", "It was opened.");
+                .contains("cannot accept a return", "It was opened.");
         assertThat(write(refused, HANEUL).html()).contains("환불해 드릴 수 없습니다", "It was opened.");
         assertThat(write(kept, JANE).subject()).endsWith("Your return has been cancelled");
     }
@@ -130,7 +130,8 @@ class MustacheEmailWriterTest {
                                 Instant.EPOCH))) {
             var english = WRITER.write(claimed(offer, JANE));
             assertThat(english.subject()).contains("2 cases of 6 bottles are");
-            assertThat(english.text()).contains("2 cases of 6 bottles for you", "₩600,000 a case");
+            assertThat(english.text())
+                    .contains("2 cases of 6 bottles for you", "₩600,000 per case");
             assertThat(WRITER.write(claimed(offer, HANEUL)).html())
                     .contains("6병들이 2묶음", "한 묶음에 600,000원");
         }
@@ -138,7 +139,7 @@ class MustacheEmailWriterTest {
 
     @ParameterizedTest
     @CsvSource({
-        "en, on request, at least 4 bottles",
+        "en, on request, minimum order is 4 bottles",
         "ko, 신청 가능, 4병 이상",
         "fr, sur demande, au moins 4 bouteilles"
     })
@@ -237,28 +238,28 @@ class MustacheEmailWriterTest {
         var email = write(ACCEPTED, JANE);
 
         assertThat(email.subject())
-                .isEqualTo("[Test Cellar] Your wines are set aside. Please complete your payment.");
+                .isEqualTo("[Test Cellar] Your wines are reserved. Please complete your payment.");
         assertThat(email.text())
                 .isEqualTo(
                         """
                         Dear Jane,
 
-                        Thank you for your order. We have set the wines aside for you; please pay by the time below to confirm it.
+                        Thank you for your order. Your wines are reserved. To confirm your order, please pay by the deadline below.
 
                         Please pay by: Thursday, 5 March 2026, 14:05 (Korean Standard Time)
 
                         Pay now: https://shop.winemall.test/orders/%s
 
-                        If no payment has been confirmed by then, the order will be cancelled automatically and the wines will go to other customers.
+                        If your payment is not confirmed by then, your order will be cancelled automatically and the wine released to other customers.
 
                         - Château Margaux 2015, ₩1,250,000 x 2 = ₩2,500,000
                         - Riesling Kabinett, ₩38,500 x 12 = ₩462,000
 
                         Subtotal: ₩2,962,000
                         Coupon discount (SPRING): -₩100,000
-                        Total as ordered: ₩2,862,000
+                        Order total: ₩2,862,000
 
-                        The total can change with your choice of pick-up or delivery. Your order's page shows what you pay.
+                        Your total may change depending on the delivery method you choose. See your order page for the final amount.
 
                         Order number: %s
 
@@ -303,8 +304,8 @@ class MustacheEmailWriterTest {
 
         var email = write(facts, JANE);
 
-        assertThat(email.text()).contains("Total as ordered: ₩5,000").doesNotContain("Subtotal");
-        assertThat(email.html()).contains("Total as ordered").doesNotContain("Coupon discount");
+        assertThat(email.text()).contains("Order total: ₩5,000").doesNotContain("Subtotal");
+        assertThat(email.html()).contains("Order total").doesNotContain("Coupon discount");
     }
 
     @Test
@@ -328,15 +329,15 @@ class MustacheEmailWriterTest {
         var email = write(outOfStock(), JANE);
 
         assertThat(email.subject())
-                .isEqualTo("[Test Cellar] Your order could not be filled: out of stock");
+                .isEqualTo("[Test Cellar] Your order was cancelled: out of stock");
         assertThat(email.text())
-                .contains("We are sorry, but there was not enough stock to fill your order.")
+                .contains("We are sorry, but there was not enough stock to fulfil your order.")
                 .contains(
                         "- Château Margaux 2015: Ordered 3, Available 1\n"
-                                + "  Tell me when it is back: https://shop.winemall.test/products/"
+                                + "  Notify me when available: https://shop.winemall.test/products/"
                                 + WINE
                                 + "\n")
-                .contains("- (a product we could not identify): Ordered 1,200, Available 0\n")
+                .contains("- (unknown product): Ordered 1,200, Available 0\n")
                 .contains("you will not be charged");
     }
 
@@ -364,13 +365,15 @@ class MustacheEmailWriterTest {
         var closed = new OfferMail.QueueClosed("Noon", false, null);
 
         assertThat(WRITER.write(claimed(wine, JANE)).text())
-                .contains("queue for Noon <Sale>, as number 12.", "we will set the wine aside")
+                .contains(
+                        "waitlist for Noon <Sale>. You are number 12.", "we will reserve the wine")
                 .contains("https://shop.winemall.test/events/1")
                 .doesNotContain("coupon");
         assertThat(WRITER.write(claimed(wine, JANE)).html()).contains("Noon &lt;Sale&gt;");
         assertThat(WRITER.write(claimed(coupon, HANEUL)).text())
                 .contains("Spring의 대기 순번은 3번입니다.", "쿠폰을 이메일로 보내 드립니다.");
-        assertThat(WRITER.write(claimed(closed, JANE)).text()).contains("no bottle left for you");
+        assertThat(WRITER.write(claimed(closed, JANE)).text())
+                .contains("no bottles became available");
         assertThat(WRITER.write(claimed(closed, HANEUL)).text()).contains("와인이 남지 않았습니다.");
     }
 
@@ -390,7 +393,7 @@ class MustacheEmailWriterTest {
                         null);
 
         assertThat(write(served, JANE).text())
-                .contains("Your coupon was no longer valid", "Total as ordered: ₩2,962,000");
+                .contains("Your coupon was no longer valid", "Order total: ₩2,962,000");
         assertThat(write(served, HANEUL).html()).contains("쿠폰을 사용하실 수 없게 되어");
     }
 
@@ -452,10 +455,8 @@ class MustacheEmailWriterTest {
                         .toList();
 
         assertThat(texts.get(0)).contains("Same card", "2099", "/events/1");
-        assertThat(texts.get(1)).contains("is a winner", "keeps its place", "2099");
-        assertThat(texts.get(2))
-                .contains("is a winner", "a part of your win")
-                .doesNotContain("2099");
+        assertThat(texts.get(1)).contains("was drawn", "keeps its place", "2099");
+        assertThat(texts.get(2)).contains("was drawn", "still buy some").doesNotContain("2099");
     }
 
     @ParameterizedTest
@@ -515,8 +516,7 @@ class MustacheEmailWriterTest {
         assertThat(write(facts, HANEUL).text())
                 .contains("적용하신 쿠폰을 사용할 수 없어 주문을 진행하지 못했습니다.\n유효 기간이 지난 쿠폰입니다.\n");
         assertThat(write(facts, JANE).text())
-                .contains(
-                        "The coupon you applied could not be accepted.\nThe coupon has expired.\n");
+                .contains("Your coupon could not be applied.\nThe coupon has expired.\n");
     }
 
     @Test
@@ -565,11 +565,12 @@ class MustacheEmailWriterTest {
                 .contains("결제 기한: 2026년 3월 5일 (목) 14:05 (대한민국 표준시)")
                 .contains("주문 당시 합계: 2,862,000원");
         assertThat(write(facts, JANE).text())
-                .contains("It is your turn:")
+                .contains("waiting for is available")
                 .contains("Please pay by: Thursday, 5 March 2026, 14:05 (Korean Standard Time)")
                 .contains("Coupon discount (SPRING): -₩100,000")
-                .contains("the wine will go to the next customer in the queue");
-        assertThat(write(facts, JANE).html()).contains("It is your turn:", ">₩2,500,000</td>");
+                .contains("the wine will go to the next customer in line");
+        assertThat(write(facts, JANE).html())
+                .contains("waiting for is available", ">₩2,500,000</td>");
     }
 
     @Test
@@ -655,7 +656,7 @@ class MustacheEmailWriterTest {
 
         assertThat(write(settled, JANE).text())
                 .contains("Refund method: Bank transfer")
-                .doesNotContain("card");
+                .doesNotContain("original payment method");
         assertThat(write(settled, HANEUL).html())
                 .contains("환불 방법: Bank transfer")
                 .doesNotContain("카드사");
@@ -688,7 +689,7 @@ class MustacheEmailWriterTest {
         assertThat(write(sent, ENGLISH_STAFF).subject())
                 .isEqualTo("[Test Cellar] New order 0000 CAFE: ₩2,862,000");
         assertThat(write(sent, ENGLISH_STAFF).text())
-                .contains("Delivery to an address", "/console/packing/" + ORDER);
+                .contains("Delivery to the customer’s address", "/console/packing/" + ORDER);
     }
 
     @Test
@@ -792,7 +793,7 @@ class MustacheEmailWriterTest {
         var paid = new OrderMail.OrderPaid(ORDER, 14, total, DUE, contract);
 
         assertThat(write(accepted, JANE).text())
-                .contains("-₩100,000\nDelivery: ₩3,000\nTotal as ordered: ₩2,865,000");
+                .contains("-₩100,000\nDelivery: ₩3,000\nOrder total: ₩2,865,000");
         assertThat(write(accepted, HANEUL).html()).contains("배송비</td>", ">3,000원</td>");
         assertThat(write(paid, JANE).html())
                 .contains("Delivery</td>", ">₩3,000</td>")
@@ -811,12 +812,12 @@ class MustacheEmailWriterTest {
         var withdrawn = new FulfilmentMail.ShipmentWithdrawn(ORDER);
 
         assertThat(write(corrected, JANE).subject())
-                .isEqualTo("[Test Cellar] Corrected tracking details for your order");
+                .isEqualTo("[Test Cellar] Updated tracking details for your order");
         assertThat(write(corrected, JANE).text())
-                .contains("The details in our last email were wrong.", "1234-5679")
+                .contains("The tracking details in our last email were incorrect.", "1234-5679")
                 .doesNotContain("left our cellar");
         assertThat(write(corrected, HANEUL).subject()).contains("운송장 정보를 바로잡습니다.");
-        assertThat(write(withdrawn, JANE).text()).contains("it is still with us");
+        assertThat(write(withdrawn, JANE).text()).contains("It is still with us");
         assertThat(write(withdrawn, HANEUL).subject()).contains("아직 발송되지 않았습니다.");
     }
 
@@ -843,7 +844,7 @@ class MustacheEmailWriterTest {
         }
         assertThat(write(new FulfilmentMail.OrderCollected(ORDER, DUE), JANE).text())
                 .contains("Picked up: Thursday, 5 March 2026, 14:05")
-                .contains("If this was not you, please let us know straight away.");
+                .contains("If this was not you, please contact us straight away.");
     }
 
     @Test
@@ -851,7 +852,7 @@ class MustacheEmailWriterTest {
         var facts = new OrderMail.OrderCanceled(ORDER, CancelReason.OVERDUE, null, DUE, null);
 
         assertThat(write(facts, JANE).text())
-                .contains("You did not pick it up by Thursday, 5 March 2026, 14:05")
+                .contains("It was not picked up by Thursday, 5 March 2026, 14:05")
                 .doesNotContain("We took too long");
         assertThat(write(facts, HANEUL).text()).contains("까지 매장에서 찾아가지 않으셨습니다.");
     }
@@ -891,7 +892,7 @@ class MustacheEmailWriterTest {
                                                     staff))
                                     .text())
                     .contains("(han…@evil…)")
-                    .contains("https://shop.winemall.test/reset\n");
+                    .contains("https://shop.winemall.test/forgot\n");
         }
     }
 
@@ -911,7 +912,7 @@ class MustacheEmailWriterTest {
                 .contains("Château Margaux 2015 is back in stock: first come, first served.")
                 .contains("Available now: 1,200\n")
                 .contains("https://shop.winemall.test/products/" + wine + "\n")
-                .contains("\nNo more emails about this wine: " + link + "\n");
+                .contains("\nUnsubscribe from emails about this wine: " + link + "\n");
         assertThat(english.html()).contains("token&#x3D;" + link.substring(link.indexOf('=') + 1));
         assertThat(korean.subject()).isEqualTo("[Test Cellar] 재입고 안내: Château Margaux 2015");
         assertThat(korean.text())
@@ -941,14 +942,13 @@ class MustacheEmailWriterTest {
                 .contains("발주 수량: 1,200개\n시도 횟수: 10회\n마지막 실패 사유: HTTP <503>\n")
                 .contains("중단 시각: 2026년 3월 5일 (목) 14:05 (대한민국 표준시)\n")
                 .contains("요청 번호: " + ORDER);
-        assertThat(english.subject())
-                .isEqualTo("[Test Cellar] Order to the supplier failed: Barolo");
+        assertThat(english.subject()).isEqualTo("[Test Cellar] Supplier order failed: Barolo");
         assertThat(english.text())
                 .startsWith("The supplier did not accept our order for Barolo.")
-                .contains("Quantity wanted: 1,200\nCalls made: 10\n")
+                .contains("Quantity requested: 1,200\nAttempts: 10\n")
                 .contains("Last error: HTTP <503>\n")
-                .contains("Stopped at: Thursday, 5 March 2026, 14:05 (Korean Standard Time)\n")
-                .contains("Request number: " + ORDER);
+                .contains("Failed at: Thursday, 5 March 2026, 14:05 (Korean Standard Time)\n")
+                .contains("Request ID: " + ORDER);
         assertThat(english.html()).contains("HTTP &lt;503&gt;").doesNotContain("Dear");
     }
 
@@ -1004,7 +1004,7 @@ class MustacheEmailWriterTest {
 
         var english = WRITER.write(claimed(facts, JANE));
 
-        assertThat(english.subject()).endsWith("called off: Noon");
+        assertThat(english.subject()).endsWith("Sale cancelled: Noon");
         assertThat(english.text()).contains("\nThe <pallet> fell.\n", "refunded in full");
         assertThat(WRITER.write(claimed(facts, HANEUL)).html())
                 .contains("The &lt;pallet&gt; fell.", "전액 환불");
@@ -1126,9 +1126,9 @@ class MustacheEmailWriterTest {
                         List.of());
 
         assertThat(write(refunded, JANE).text())
-                .contains("refunded ₩3,000 less", "deducted ₩5,000");
+                .contains("refund was reduced by ₩3,000", "deducted ₩5,000");
         assertThat(write(refunded, JANE).html())
-                .contains("refunded ₩3,000 less", "deducted ₩5,000");
+                .contains("refund was reduced by ₩3,000", "deducted ₩5,000");
         assertThat(write(refunded, HANEUL).text()).contains("3,000원을 제외하고", "5,000원을 차감");
         assertThat(write(refunded, HANEUL).html()).contains("3,000원을 제외하고", "5,000원을 차감");
     }
@@ -1166,10 +1166,7 @@ class MustacheEmailWriterTest {
                         ACCEPTED.lines());
 
         assertThat(write(refunded, JANE).text())
-                .contains(
-                        "Of which for delivery: ₩3,000",
-                        "originally bought",
-                        "12 × Riesling Kabinett");
+                .contains("Includes delivery: ₩3,000", "Original order", "12 × Riesling Kabinett");
         assertThat(write(refunded, HANEUL).text()).contains("그중 배송비: 3,000원", "처음 구매하신 와인");
     }
 
@@ -1190,7 +1187,7 @@ class MustacheEmailWriterTest {
                         null);
         var paid = new OrderMail.OrderPaid(ORDER, 15, new Amount(0), DUE, contract);
 
-        assertThat(write(paid, JANE).subject()).endsWith("We are preparing a replacement for you");
+        assertThat(write(paid, JANE).subject()).endsWith("We are preparing your replacement");
         assertThat(write(paid, JANE).text())
                 .contains(
                         "a free replacement for wine from your order " + ORDER.number(),
@@ -1236,7 +1233,8 @@ class MustacheEmailWriterTest {
         assertThat(translated.subject()).isEqualTo("[Test Cellar] Via mendo estas nuligita");
         assertThat(translated.text()).startsWith("Vi petis tion.\n\n-- \nTest Cellar, represented");
         assertThat(withoutSentence.text()).startsWith("Our staff cancelled the order.");
-        assertThat(withoutTemplate.subject()).endsWith("We could not meet your request: Ruĝa vino");
+        assertThat(withoutTemplate.subject())
+                .endsWith("We could not fulfil your request: Ruĝa vino");
     }
 
     @Test
@@ -1249,8 +1247,8 @@ class MustacheEmailWriterTest {
                                 new OfferMail.SaleCancelled("Red &\nWhite", message, null, false),
                                 JANE));
 
-        assertThat(email.subject()).endsWith("called off: Red & White");
-        assertThat(email.text()).contains(".\n\n" + message + "\n\nAny place");
+        assertThat(email.subject()).endsWith("Sale cancelled: Red & White");
+        assertThat(email.text()).contains(".\n\n" + message + "\n\nAny waitlist place");
     }
 
     private Email write(MailContent facts, Recipient recipient) {

@@ -54,7 +54,7 @@ class OfflinePaymentMailsTest {
                     .contains("Hana", "987-654", "Cellar Ltd", "2026");
             assertThat(WRITER.preview(reminder, language).text()).contains("987-654", "2026");
         }
-        assertThat(inEnglish(instructions)).contains("To pay: ₩90,000", "Reference: 0000 CAFE");
+        assertThat(inEnglish(instructions)).contains("Amount due: ₩90,000", "Reference: 0000 CAFE");
     }
 
     @Test
@@ -88,25 +88,25 @@ class OfflinePaymentMailsTest {
                         inEnglish(
                                 new OrderMail.MoneyRecorded(
                                         ORDER, false, false, TOTAL, difference, null, null)))
-                .contains("We have received ₩90,000", "Still to pay: ₩5,000")
-                .doesNotContain("We owe");
+                .contains("We have received your payment of ₩90,000", "Balance due: ₩5,000")
+                .doesNotContain("Refund due");
         assertThat(
                         inEnglish(
                                 new OrderMail.MoneyRecorded(
                                         ORDER, false, false, TOTAL, null, difference, null)))
-                .contains("We owe you: ₩5,000")
-                .doesNotContain("Still to pay", "placed the order again");
+                .contains("Refund due: ₩5,000")
+                .doesNotContain("Balance due", "placed a new order");
         assertThat(
                         inEnglish(
                                 new OrderMail.MoneyRecorded(
                                         ORDER, false, false, TOTAL, null, null, ORDER)))
-                .contains("Its new number is " + ORDER.number());
+                .contains("Your new order number is " + ORDER.number());
     }
 
     @Test
     void the_first_mail_asks_for_a_choice() {
         assertThat(inEnglish(SomeMails.ACCEPTED))
-                .contains("Choose how to pay")
+                .contains("Choose payment method")
                 .doesNotContain("Pay now");
     }
 
@@ -138,7 +138,8 @@ class OfflinePaymentMailsTest {
                     .doesNotContain("987-654");
             assertThat(WRITER.preview(dearer, language).text()).contains("987-654", "2026");
         }
-        assertThat(inEnglish(moved)).contains("Our bank account has changed", "To pay: ₩90,000");
+        assertThat(inEnglish(moved))
+                .contains("Our bank account has changed", "Amount due: ₩90,000");
     }
 
     @Test
@@ -153,7 +154,7 @@ class OfflinePaymentMailsTest {
                                         "012345",
                                         null)))
                 .contains("Pick-up code: 012345")
-                .doesNotContain("987-654", "Deadline");
+                .doesNotContain("987-654", "Pay by");
         assertThat(
                         inEnglish(
                                 new OrderMail.PaymentRequestRevised(
@@ -164,8 +165,8 @@ class OfflinePaymentMailsTest {
                         inEnglish(
                                 new OrderMail.PaymentRequestRevised(
                                         ORDER, PaymentMethod.TRANSFER, null, null, null, null)))
-                .contains("Nothing is left to pay")
-                .doesNotContain("987-654", "To pay:");
+                .contains("No further payment is due")
+                .doesNotContain("987-654", "Amount due:");
     }
 
     @Test

@@ -92,7 +92,7 @@ class PaymentQrCodeTest {
     void the_reminder_asks_for_what_is_left() throws Exception {
         var email = write(reminder(new Amount(1_000)), Language.ENGLISH);
 
-        assertThat(email.text()).contains("To pay: €10.00");
+        assertThat(email.text()).contains("Amount due: €10.00");
         assertThat(scan(email)).contains("EUR10.00");
     }
 

@@ -22,17 +22,17 @@ class AccessPagesIT extends ConsoleTest {
         logInAfresh();
         shop.advanceClock(Duration.ofMinutes(6));
         open("/console/integrations");
-        var form = openAction(page, "Create a key");
+        var form = openAction(page, "Create API key");
         form.locator("[name=name]").fill(name);
         form.locator("[value=ACCOUNTING]").check();
         form.getByLabel("Valid until").fill(typed(atHour(30, 12)));
-        var question = byRole(AriaRole.DIALOG, "Confirm that it is you");
+        var question = byRole(AriaRole.DIALOG, "Confirm your identity");
 
-        button("Create the key").click();
+        button("Generate key").click();
         assertThat(question).isVisible();
         page.keyboard().press("Escape");
         assertThat(form.getByRole(AriaRole.ALERT)).containsText("Nothing was changed");
-        button("Create the key").click();
+        button("Generate key").click();
         question.getByLabel("Current password").fill("not the password");
         button("Confirm and continue").click();
         assertThat(question.getByRole(AriaRole.ALERT)).containsText("incorrect");
@@ -41,11 +41,11 @@ class AccessPagesIT extends ConsoleTest {
 
         assertThat(page.getByLabel("New key")).hasValue(Pattern.compile("^wmk_.+"));
         assertThat(row(name)).containsText(Pattern.compile("Accounting.*12:00"));
-        form = openAction(page, "Create a key");
+        form = openAction(page, "Create API key");
         form.locator("[name=name]").fill(name + "-2");
         form.locator("[value=CELLAR]").check();
-        button("Create the key").click();
-        assertThat(row(name + "-2")).containsText("No end");
+        button("Generate key").click();
+        assertThat(row(name + "-2")).containsText("No expiry");
     }
 
     @Test
@@ -90,10 +90,10 @@ class AccessPagesIT extends ConsoleTest {
         open("/account");
 
         assertThat(page.locator("summary").getByText(member.email())).isVisible();
-        page.getByText("Where you are signed in").click();
+        page.getByText("Active sessions").click();
         page.getByLabel("Safari, iPhone").check();
         page.locator("details[open]").getByLabel("Current password").fill(member.password());
-        button("End this session").click();
+        button("End session").click();
 
         assertThat(page.getByLabel("Safari, iPhone")).hasCount(0);
         assertThat(shop.gateway().get("/api/orders", phone).status()).isEqualTo(401);

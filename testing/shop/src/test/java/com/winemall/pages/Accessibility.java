@@ -125,7 +125,7 @@ final class Accessibility {
 
     private Accessibility() {}
 
-    /// @param page of a member who is logged in
+    /// @param page a logged-in member's page
     static Map<String, Object> faults(
             Page page, String address, List<String> paths, String language, ColorScheme scheme) {
         // Without motion: text that still fades in has too little contrast.
@@ -195,7 +195,7 @@ final class Accessibility {
         note(page, OVERLAPS, where + " has overlapping texts", faults);
     }
 
-    /// @param script returns a list of what is wrong
+    /// @param script a script that returns a list of violations
     private static void note(Page page, String script, String fault, Map<String, Object> faults) {
         var found = (List<?>) page.evaluate(script);
         if (!found.isEmpty()) {

@@ -79,9 +79,9 @@ class AllocationPagesIT extends ShoppingTest {
                         .format(allocation.endsAt().atZone(SEOUL));
         assertThat(heading("3 bottles are yours until " + end)).isVisible();
 
-        button("None this time").click();
+        button("Decline offer").click();
         assertThat(page.getByText("You can change your mind")).isVisible();
-        button("One fewer").click();
+        button("Decrease quantity").click();
         button("Order 2 bottles for 500,000 won").click();
 
         var order = shownOrder(customer).awaitStatus("NOTPAYED");
@@ -103,7 +103,7 @@ class AllocationPagesIT extends ShoppingTest {
         open("/");
         var card = page.locator(".product-card:has([href='" + pageOf(wine) + "'])");
 
-        assertThat(card).containsText(Pattern.compile("3 set aside for you.*250,000 won"));
+        assertThat(card).containsText(Pattern.compile("3 reserved for you.*250,000 won"));
         assertThat(page.locator(".product-card" + leadsToRelease)).containsText("777,000 won");
 
         card.getByRole(AriaRole.LINK).click();
@@ -137,21 +137,21 @@ class AllocationPagesIT extends ShoppingTest {
 
         list.fill(kim + "\t4\n" + lee + "\t3");
         assertThat(page.getByText("That is 1 unit too many")).isVisible();
-        assertThat(button("Save and send the offers")).isHidden();
+        assertThat(button("Save and send offers")).isHidden();
         openAction(page, "Use a group").locator("select").selectOption(group);
-        button("Fill the list").click();
+        button("Fill list").click();
         assertThat(list).hasValue(kim + "\t1");
         var file = (kim + ",3\n" + lee + ",2\n" + park + ",1").getBytes(UTF_8);
         page.getByLabel("Or upload a file")
                 .setInputFiles(new FilePayload("list.csv", "text/csv", file));
         button("Use this list").click();
-        assertThat(page.getByText("Has no account")).isVisible();
-        assertThat(page.getByText("1 row will be left out")).isVisible();
+        assertThat(page.getByText("No account")).isVisible();
+        assertThat(page.getByText("1 row will be skipped")).isVisible();
         button("Create accounts for 1 customer").click();
         assertThat(page.getByText("3 customers, 6 of 6 units")).isVisible();
-        button("Save and send the offers").click();
+        button("Save and send offers").click();
 
-        assertThat(page.getByLabel("Who took what")).containsText(lee);
+        assertThat(page.getByLabel("Customer shares")).containsText(lee);
         assertThat(shares().values())
                 .map(it -> it.get("email").asString() + " " + it.get("quantity"))
                 .containsExactlyInAnyOrder(kim + " 3", lee + " 2", park + " 1");
@@ -178,7 +178,7 @@ class AllocationPagesIT extends ShoppingTest {
                                                 .forEach(row ->
                                                         ((ObjectNode) row).remove("fault"))));
         openAsAdministrator(console);
-        button("Change the list").click();
+        button("Edit list").click();
         page.getByLabel("Or upload a file")
                 .setInputFiles(new FilePayload("list.csv", "text/csv", list.getBytes(UTF_8)));
         button("Use this list").click();
@@ -200,7 +200,7 @@ class AllocationPagesIT extends ShoppingTest {
                     answer(route, saved);
                 });
 
-        button("Save and send the offers").click();
+        button("Save and send offers").click();
 
         assertThat(page.locator(".shares tbody tr")).hasCount(5_000);
     }
@@ -211,7 +211,7 @@ class AllocationPagesIT extends ShoppingTest {
         openAsAdministrator(console);
 
         action(page, "Delete").click();
-        assertThat(page.getByText("are told that it is withdrawn")).isVisible();
+        assertThat(page.getByText("are notified that it is withdrawn")).isVisible();
         page.locator("dialog[open] .danger").click();
 
         assertThat(page.locator("main .notice")).hasText("“Spring” was deleted.");
@@ -226,19 +226,19 @@ class AllocationPagesIT extends ShoppingTest {
         var order = buyer.orderOf(buyer.enter(allocation)).awaitStatus("NOTPAYED");
         openAsAdministrator(console);
 
-        action(page, "Cancel the sale").click();
+        action(page, "Cancel sale").click();
         assertThat(heading("Cancel the allocation?")).isVisible();
-        page.getByLabel("Your message to the customers").fill("Corked.");
+        page.getByLabel("Message to customers").fill("Corked.");
         page.locator("dialog[open] .danger").click();
 
-        assertThat(page.getByText("1 order cancelled, 2 customers told.")).isVisible();
-        assertThat(Console.moreActions(page).getByText("Cancel the sale")).hasCount(0);
+        assertThat(page.getByText("1 order cancelled, 2 customers notified.")).isVisible();
+        assertThat(Console.moreActions(page).getByText("Cancel sale")).hasCount(0);
         order.awaitStatus("CANCELLED");
 
         logIn(customer.login());
         open("/allocations");
 
-        assertThat(heading("This offer has been called off")).isVisible();
+        assertThat(heading("This offer has been cancelled")).isVisible();
         assertThat(page.locator(".allocation .notice")).hasText("Corked.");
         assertThat(page.locator(".allocation button")).hasCount(0);
     }
@@ -249,16 +249,16 @@ class AllocationPagesIT extends ShoppingTest {
         customer.buy(addWine(1), 1);
         openAsAdministrator(console);
 
-        action(page, "Or start from what customers bought").click();
+        action(page, "Or use purchase history").click();
         assertThat(page.getByText("in proportion to what each customer has spent")).isVisible();
         button("Suggest a list").click();
         assertThat(page.getByText(Pattern.compile("\\d customers?, 6 of 6 units"))).isVisible();
         var form = openAction(page, "Assign bottles manually");
         form.locator("[name=email]").fill(customer.login().email());
         form.locator("[name=quantity]").fill("1");
-        button("Place the order").click();
+        button("Create order").click();
 
-        assertThat(page.getByText("The order has been placed")).isVisible();
+        assertThat(page.getByText("Order created")).isVisible();
         assertThat(customer.login().get("/api/orders").body().findValuesAsString("eventId"))
                 .containsExactly(allocation.id());
     }

@@ -26,19 +26,19 @@ class AnnouncementPagesIT extends ConsoleTest {
         open("/events/" + release.id());
 
         button("Remind me").click();
-        assertThat(page.getByText("We will send one email to " + customer.email())).isVisible();
+        assertThat(page.getByText("We will email " + customer.email())).isVisible();
         assertThat(link("Add to calendar")).isVisible();
         assertThat(remindersOf(customer)).containsExactly(release.id());
 
         List<String> requests = new CopyOnWriteArrayList<>();
         page.onRequest(request -> requests.add(request.url()));
         page.reload();
-        assertThat(button("Reminder is set")).isVisible();
+        assertThat(button("Reminder set")).isVisible();
         assertThat(requests).noneMatch(url -> url.contains("reminder"));
 
         open("/notices");
-        button("Cancel the reminder").click();
-        assertThat(button("Cancel the reminder")).hasCount(0);
+        button("Cancel reminder").click();
+        assertThat(button("Cancel reminder")).hasCount(0);
         assertThat(remindersOf(customer)).isEmpty();
     }
 
@@ -49,35 +49,34 @@ class AnnouncementPagesIT extends ConsoleTest {
         var release = planRelease(merchant.addWine(60), 60, Map.of());
         var tester = unique("tester") + "@example.com";
         openAsAdministrator("/console/events/" + release.id());
-        assertThat(page.getByLabel("Link to the release"))
-                .hasValue(address + "/events/" + release.id());
+        assertThat(page.getByLabel("Release link")).hasValue(address + "/events/" + release.id());
 
-        link("Write an announcement").click();
+        link("Create announcement").click();
         page.getByLabel("Subject in English").fill("The 2019 is here");
-        page.getByLabel("Your words in English").fill("Sixty bottles.");
-        button("Next: see the email").click();
+        page.getByLabel("Message in English").fill("Sixty bottles.");
+        button("Next: preview email").click();
         var mail = page.frameLocator(".mail-preview");
         assertThat(mail.locator("body")).containsText("Sixty bottles.");
         // The policy of the pages would block the inline styles of the mail.
         assertThat(mail.locator("body")).hasCSS("margin-top", "0px");
         assertThat(mail.locator("img")).not().hasJSProperty("naturalWidth", 0);
-        var test = openAction(page, "Test it in your own mailbox");
+        var test = openAction(page, "Email yourself a test");
         assertThat(test.getByLabel("Email address")).hasValue(merchant.login().email());
         test.getByLabel("Email address").fill(tester);
-        button("Send a test").click();
-        assertThat(page.getByText("The test is on its way.")).isVisible();
+        button("Send test").click();
+        assertThat(page.getByText("Your test email is on its way.")).isVisible();
         awaitMail(tester, "Sixty bottles.");
 
-        page.getByLabel("Your words in English").fill("Fifty bottles.");
+        page.getByLabel("Message in English").fill("Fifty bottles.");
         assertThat(page.getByText("Save your changes before")).isVisible();
         button("Save").click();
         var late = release.startsAt().plus(Duration.ofMinutes(10));
-        page.getByLabel("Send it at").fill(typed(late));
+        page.getByLabel("Send at").fill(typed(late));
         assertThat(
                         page.getByText("The last emails would arrive after the release has opened")
                                 .first())
                 .isVisible();
-        page.getByLabel("Send it at").fill("");
+        page.getByLabel("Send at").fill("");
         assertThat(
                         page.getByText(
                                         Pattern.compile(
@@ -105,8 +104,8 @@ class AnnouncementPagesIT extends ConsoleTest {
         button("Add another wine").click();
         choose(soldOut);
         page.getByLabel("Subject in English").fill("New on the shelf");
-        page.getByLabel("Your words in English").fill("Two of our favourites.");
-        button("Next: see the email").click();
+        page.getByLabel("Message in English").fill("Two of our favourites.");
+        button("Next: preview email").click();
 
         assertThat(button("Send now")).isVisible();
         var wines = merchant.read("/api/announcements/" + idInAddress()).get("productIds");

@@ -115,13 +115,13 @@ abstract class BrowserTest {
         page.evaluate("localStorage.setItem('language', 'en')");
         page.getByLabel("Email address").fill(login.email());
         page.getByLabel("Password").fill(login.password());
-        button("Sign in").click();
+        button("Log in").click();
         page.waitForURL(address + "/");
     }
 
     /// Returns a new member of the staff, who loses the role when the test ends.
     ///
-    /// @param role `CELLAR`, `SUPPORT` or `ADMIN`
+    /// @param role the role: `CELLAR`, `SUPPORT` or `ADMIN`
     Login newStaff(String role) {
         var member = shop.newShopper();
         var path = "/api/staff/" + member.id();
@@ -141,7 +141,7 @@ abstract class BrowserTest {
     /// Goes from a wine's page to the checkout.
     void checkOut() {
         button("Add to basket").click();
-        link("Go to basket").click();
+        link("View basket").click();
         assertThat(heading("Basket")).isVisible();
     }
 

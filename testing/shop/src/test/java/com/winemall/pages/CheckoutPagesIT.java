@@ -24,7 +24,7 @@ class CheckoutPagesIT extends ShoppingTest {
     private static final Map<String, ?> HOME =
             deliveryTo("Kim Seoyeon", "010-1234-5678", "1 Home-ro");
     private static final String PASSWORD = "a long secret of the cellar";
-    private static final String PAID = "Paid. We are preparing your order";
+    private static final String PAID = "Thank you! Your order is confirmed";
 
     private final String email = unique("kim") + "@example.test";
 
@@ -70,9 +70,9 @@ class CheckoutPagesIT extends ShoppingTest {
         open(addWine(7));
         checkOut();
         assertThat(page.locator("[name=advertising]")).not().isChecked();
-        button("One more").click();
+        button("Increase quantity").click();
         fillInAccount(email);
-        field("Delivery or pick-up").selectOption("DELIVERY");
+        field("Delivery method").selectOption("DELIVERY");
         assertThat(page.locator("[name=recipient]")).hasValue("Kim Seoyeon");
         field("Phone").fill("none");
         field("Postal code").fill("04524");
@@ -108,7 +108,7 @@ class CheckoutPagesIT extends ShoppingTest {
 
         assertThat(page.getByRole(AriaRole.ALERT)).containsText("already exists");
         assertThat(field("Email address")).isFocused();
-        button("Sign in").click();
+        button("Log in").click();
         assertThat(field("Email address")).hasValue(login.email());
         field("Password").fill(login.password());
         field("Password").press("Enter");
@@ -135,7 +135,7 @@ class CheckoutPagesIT extends ShoppingTest {
         open(addWine(7));
         checkOut();
         fillInAccount(email);
-        field("Delivery or pick-up").selectOption("DELIVERY");
+        field("Delivery method").selectOption("DELIVERY");
         field("Phone").fill("010-1234-5678");
         field("Postal code").fill("04524");
         field("Street and town").fill("1 Home-ro");
@@ -162,7 +162,7 @@ class CheckoutPagesIT extends ShoppingTest {
         assertThat(heading("Verify your age")).isVisible();
 
         page.goBack();
-        button("One more").click();
+        button("Increase quantity").click();
         page.goForward();
         assertThat(heading("Verify your age")).isVisible();
         page.locator("main button").click();
@@ -181,7 +181,7 @@ class CheckoutPagesIT extends ShoppingTest {
         page.goBack();
         assertThat(page.getByRole(AriaRole.TIMER)).isVisible();
         button("Pay 250,000 won").click();
-        button("Decline the card").click();
+        button("Simulate a declined card").click();
 
         assertThat(heading("Your card was declined")).isVisible();
         assertThat(page.getByRole(AriaRole.TIMER)).isVisible();
@@ -253,7 +253,7 @@ class CheckoutPagesIT extends ShoppingTest {
         orders.getFirst().resume();
 
         assertThat(page.getByRole(AriaRole.ALERT))
-                .containsText("The total is now 260,000 won, and not 250,000 won");
+                .containsText("Your total has changed from 250,000 won to 260,000 won");
         assertThat(button("Pay 260,000 won")).isVisible();
     }
 
@@ -263,14 +263,14 @@ class CheckoutPagesIT extends ShoppingTest {
         logIn();
         open(wine);
         checkOut();
-        button("One more").click();
+        button("Increase quantity").click();
         shop.newShopper().buy(wine, 1);
 
         orderAndPay("500,000 won");
 
         assertThat(page.getByRole(AriaRole.ALERT)).containsText("not enough stock");
         assertThat(page.getByText("Only 1 left")).isVisible();
-        button("One fewer").click();
+        button("Decrease quantity").click();
         orderAndPay("250,000 won");
         assertThat(heading("Test payment")).isVisible();
     }
@@ -308,7 +308,7 @@ class CheckoutPagesIT extends ShoppingTest {
 
         page.reload();
 
-        link(numberOf(order) + " is still waiting for payment").click();
+        link(numberOf(order) + " is awaiting payment").click();
         assertThat(page).hasURL(address + pageOf(order));
     }
 
@@ -316,14 +316,14 @@ class CheckoutPagesIT extends ShoppingTest {
     void a_transfer_is_chosen_in_the_checkout_and_proposed_for_the_next_order() {
         merchant.offerAllPaymentMethods();
         logInAndCheckOut();
-        page.getByLabel("By bank transfer").check();
+        page.getByLabel("Bank transfer").check();
 
         orderAndPay("250,000 won");
 
-        assertThat(heading("We are waiting for your transfer")).isVisible();
+        assertThat(heading("Awaiting your bank transfer")).isVisible();
         open(addWine(7));
         checkOut();
-        assertThat(page.getByLabel("By bank transfer")).isChecked();
+        assertThat(page.getByLabel("Bank transfer")).isChecked();
     }
 
     @Test
@@ -332,8 +332,8 @@ class CheckoutPagesIT extends ShoppingTest {
         open(addWine(7));
         checkOut();
         fillInAccount(email);
-        page.getByLabel("In the store").check();
-        assertThat(page.getByText("needs a confirmed email address")).isVisible();
+        page.getByLabel("In store at pick-up").check();
+        assertThat(page.getByText("payment method requires a confirmed email address")).isVisible();
 
         orderAndPay("250,000 won");
 

@@ -21,14 +21,14 @@ class ConfirmEmailIT extends ShoppingTest {
         logInWithForm(member);
         open("/coupons");
 
-        button("Get this coupon").click();
-        button("Send the link again").click();
+        button("Claim coupon").click();
+        button("Resend link").click();
         assertThat(page.getByText("The link is on its way.")).isVisible();
         eventually().until(() -> shop.mailbox().to(member.email()).size() == 2);
         shop.confirmAddress(member.email());
-        button("Get this coupon").click();
+        button("Claim coupon").click();
 
-        assertThat(button("Give back")).isVisible();
+        assertThat(button("Return coupon")).isVisible();
         assertThat(page.getByText("Please confirm")).isHidden();
     }
 
@@ -66,7 +66,6 @@ class ConfirmEmailIT extends ShoppingTest {
         page.keyboard().press("Enter");
 
         assertThat(page.getByRole(AriaRole.ALERT))
-                .hasText(
-                        "There have been too many failed sign-in attempts. Please try again in 30 seconds.");
+                .hasText("Too many failed login attempts. Please try again in 30 seconds.");
     }
 }

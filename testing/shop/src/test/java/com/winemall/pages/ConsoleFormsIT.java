@@ -56,14 +56,14 @@ class ConsoleFormsIT extends ConsoleTest {
                                 .removeIf(it -> !it.at("/sale/name").asString().equals(name)));
         openAs("SUPPORT", "/console/sales");
 
-        page.getByLabel("First day").fill(today.minusDays(1).toString());
-        page.getByLabel("Last day").fill(today.toString());
+        page.getByLabel("Start date").fill(today.minusDays(1).toString());
+        page.getByLabel("End date").fill(today.toString());
         page.waitForResponse(
                 "**/api/reports/sales?from=%s&until=%s".formatted(today.minusDays(1), today),
                 page.locator(".period .primary")::click);
         link(name).click();
 
-        assertThat(page.locator("h1")).hasText("What “" + name + "” earned");
+        assertThat(page.locator("h1")).hasText("Sales for “" + name + "”");
         var rows = page.getByLabel("By wine").locator("tbody tr");
         assertThat(rows).hasCount(10);
         assertThat(page.getByText("Former customer")).isVisible();
@@ -74,8 +74,8 @@ class ConsoleFormsIT extends ConsoleTest {
     @Test
     void a_new_wine_is_shown_as_in_the_shop_while_it_is_typed() {
         open("/console/stock");
-        link("Add a wine").click();
-        assertThat(tab(page, "Stock")).hasAttribute("aria-current", "true");
+        link("Add wine").click();
+        assertThat(tab(page, "Inventory")).hasAttribute("aria-current", "true");
         var card = page.locator(".product-card");
         var blank = card.locator("img").getAttribute("src");
         assertThat(page.getByLabel("LWIN")).isHidden();
@@ -101,7 +101,7 @@ class ConsoleFormsIT extends ConsoleTest {
         button("Add wine").click();
         var added = awaitAddedWine();
         assertThat(page.locator("main .notice"))
-                .hasText("“Weingut Test Kabinett 2022” is in the shop.");
+                .hasText("“Weingut Test Kabinett 2022” was added to the catalogue.");
         assertThat(valuesOf(added, "/grapes/0", "/vintage", "/bottleMl", "/available"))
                 .containsExactly("Riesling", "2022", "750", "12");
         assertThat(added.get("grapes")).hasSize(1);
@@ -114,7 +114,7 @@ class ConsoleFormsIT extends ConsoleTest {
 
         action(page, "Next vintage").click();
         page.getByLabel("Bottles on hand").fill("6");
-        page.getByLabel("Publish it at once").uncheck();
+        page.getByLabel("Publish now").uncheck();
         button("Add wine").click();
 
         var added = awaitAddedWine();
@@ -164,10 +164,10 @@ class ConsoleFormsIT extends ConsoleTest {
         button("Select all on this page").click();
         button("Select all (101)").click();
         assertThat(page.locator(".selection")).containsText("101 wines selected");
-        page.getByLabel("Choose a change").selectOption("publish");
+        page.getByLabel("Choose an action").selectOption("publish");
         button("Apply").click();
 
-        assertThat(page.locator("main .notice.success")).hasText("101 wines were changed.");
+        assertThat(page.locator("main .notice.success")).hasText("101 wines were updated.");
         assertThat(page.locator(".selectable")).hasCount(0);
         assertThat(
                         Stream.of("DRAFT", "PUBLISHED", "ARCHIVED")
@@ -197,7 +197,7 @@ class ConsoleFormsIT extends ConsoleTest {
                 "score.1.points=17.5");
         button("Add wine").click();
         var added = awaitAddedWine();
-        link("What customers see").click();
+        link("View on storefront").click();
 
         assertThat(page.locator(".facts")).containsText("Cassis.");
         assertThat(page.locator(".facts dd p"))
@@ -236,19 +236,19 @@ class ConsoleFormsIT extends ConsoleTest {
         shop.newShopper().buy(wine, 1);
         merchant.afterTest(() -> merchant.receive(wine, 1));
         open("/console/counter");
-        button("Record a sale at the counter").click();
+        button("Record in-store sale").click();
         choose(wine);
         page.getByLabel("Quantity sold").fill("2");
 
-        button("Show what changes").click();
+        button("Preview changes").click();
         assertThat(page.getByText("1 from a paid order")).isVisible();
         assertThat(merchant.stockOf(wine)).isEqualTo(available(1));
-        button("Record the sale").click();
+        button("Record sale").click();
 
-        assertThat(page.getByText("Paid orders lack 1 unit of this wine.")).isVisible();
+        assertThat(page.getByText("Paid orders are missing 1 unit of this wine.")).isVisible();
         assertThat(merchant.stockOf(wine)).isEqualTo(available(0));
         open("/console");
-        assertThat(link("Paid orders lack bottles of 1 wine")).isVisible();
+        assertThat(link("Paid orders are short of stock for 1 wine")).isVisible();
     }
 
     @Test
@@ -263,16 +263,16 @@ class ConsoleFormsIT extends ConsoleTest {
         open("/console/till-file");
         page.locator("input[type=file]")
                 .setInputFiles(csv("SKU,Quantity\n%s,2\nB-2,1".formatted(sku)));
-        page.getByLabel("A count of all").check();
+        page.getByLabel("Stock count: everything").check();
         page.getByLabel("Counted at").fill(typed(countedAt));
 
-        button("Show what changes").click();
+        button("Preview changes").click();
         assertThat(page.getByText("Customers lose bottles of 1 wine.")).isVisible();
-        assertThat(page.getByText("No wine has this number.")).isVisible();
+        assertThat(page.getByText("No wine matches this SKU or barcode.")).isVisible();
         assertThat(merchant.stockOf(wine)).isEqualTo(available(1));
-        button("Update the stock").click();
+        button("Update stock").click();
 
-        assertThat(page.getByText("The stock has been updated.")).isVisible();
+        assertThat(page.getByText("Stock updated.")).isVisible();
         assertThat(merchant.stockOf(wine)).isEqualTo(available(0));
         assertThat(sentChanges().getLast().replace("%3A", ":"))
                 .contains("kind=COUNT", "at=" + countedAt.toString().replace("Z", ""));
@@ -283,12 +283,12 @@ class ConsoleFormsIT extends ConsoleTest {
         open("/console/new-wine");
         var more = page.getByText("More: size");
         more.click();
-        page.getByLabel("Bottle, in ml").clear();
+        page.getByLabel("Bottle size (ml)").clear();
         more.click();
 
         button("Add wine").click();
 
-        assertThat(page.getByLabel("Bottle, in ml")).isVisible();
+        assertThat(page.getByLabel("Bottle size (ml)")).isVisible();
         assertThat(sentChanges()).isEmpty();
     }
 
@@ -302,7 +302,7 @@ class ConsoleFormsIT extends ConsoleTest {
         assertThat(barcode)
                 .hasJSProperty(
                         "validationMessage",
-                        "This barcode is mistyped. Compare it with the label.");
+                        "This barcode is invalid. Check it against the label.");
 
         barcode.fill("4006381333931");
         assertThat(barcode).hasJSProperty("validationMessage", "");
@@ -365,43 +365,39 @@ class ConsoleFormsIT extends ConsoleTest {
 
         open("/console/stock/" + wine.id());
         assertEmptied(
-                openAction(page, "Receive bottles"),
-                "The bottles are in stock.",
-                "quantity=6",
-                "reference=a");
-        assertEmptied(
-                openAction(page, "Correct the stock"), "Saved.", "quantity=-2", "reason=broken");
+                openAction(page, "Receive stock"), "Stock received.", "quantity=6", "reference=a");
+        assertEmptied(openAction(page, "Adjust stock"), "Saved.", "quantity=-2", "reason=broken");
         open("/console/events/" + planned.id());
         assertEmptied(
-                openAction(page, "A delivery for this sale"),
-                "The bottles are in stock.",
+                openAction(page, "Receive stock for this sale"),
+                "Stock received.",
                 "received=6",
                 "reference=b");
         open("/console/events/" + release.id());
         assertEmptied(
                 openAction(page, "Write off broken bottles"),
-                "The bottles have been written off.",
+                "Bottles written off.",
                 "broken=2",
                 "reason=dropped");
         open("/console/allocations/" + allocation.id());
         assertEmptied(
                 openAction(page, "Assign bottles manually"),
-                "The order has been placed.",
+                "Order created.",
                 "email=" + customer.login().email(),
                 "quantity=1");
         open("/console/orders/" + order.id());
         var refund = openAction(page, "Refund");
         refund.getByLabel("Bottles of").fill("1");
-        refund.getByLabel("Put the bottles back on sale").check();
-        assertEmptied(refund, "under way", "reason=broken", "message=Sorry");
+        refund.getByLabel("Restock bottles").check();
+        assertEmptied(refund, "pending", "reason=broken", "message=Sorry");
         open("/console/staff");
-        var invitation = openAction(page, "Invite, or change a role");
+        var invitation = openAction(page, "Invite staff or change a role");
         invitation.getByRole(AriaRole.RADIO).first().check();
         assertEmptied(invitation, "Done.", "email=" + newColleague());
         open("/console/coupons");
         var campaign = openAction(page, "New campaign");
         assertEmptied(campaign, "Saved.", "name=May", "value=10", "quantity=5", validForAMonth());
-        assertThat(campaign.getByLabel("Amount")).isChecked();
+        assertThat(campaign.getByLabel("Fixed amount")).isChecked();
 
         button(row(older), "Issue more").click();
         fill(dialog(), "quantity=100");
@@ -422,15 +418,15 @@ class ConsoleFormsIT extends ConsoleTest {
 
         open("/console/coupons");
         var campaign = openAction(page, "New campaign");
-        campaign.getByText("Percent").click();
+        campaign.getByText("Percentage").click();
         assertEmptied(campaign, "Saved.", "name=May", "value=10", "quantity=5", validForAMonth());
         action(page, "New campaign").click();
-        campaign.getByLabel("How much (EUR)").fill("4.35");
+        campaign.getByLabel("Discount value (EUR)").fill("4.35");
         campaign.getByLabel("Minimum order (EUR)").fill("50");
         assertEmptied(campaign, "Saved.", "name=June", "quantity=5", validForAMonth());
 
         open("/console/orders/" + order.id());
-        openAction(page, "Refund").getByLabel("A different amount (EUR)").fill("12.5");
+        openAction(page, "Refund").getByLabel("Custom amount (EUR)").fill("12.5");
         assertThat(page.getByText("The customer gets €12.50")).isVisible();
 
         var campaigns =
@@ -461,16 +457,16 @@ class ConsoleFormsIT extends ConsoleTest {
 
         refund.getByLabel("Bottles of " + titleOf(wine)).fill("1");
         assertThat(refund.locator("[name=restock]:invalid")).hasCount(2);
-        refund.getByLabel("Do not sell them").check();
+        refund.getByLabel("Write off as broken").check();
 
-        assertEmptied(refund, "under way", "reason=broken");
+        assertEmptied(refund, "pending", "reason=broken");
         assertThat(sentChanges().getLast()).contains("/refunds", "\"restock\":false");
     }
 
     @Test
     void pausing_a_healthy_order_is_behind_a_button() {
         open("/console/orders/" + shop.newShopper().order(merchant.addWine(1), 1).id());
-        var opener = action(page, "If the order is stuck");
+        var opener = action(page, "Troubleshoot order");
 
         assertThat(opener).isVisible();
         assertThat(button("Pause order")).isHidden();
@@ -482,7 +478,7 @@ class ConsoleFormsIT extends ConsoleTest {
     void a_downloaded_csv_file_keeps_its_byte_order_mark() throws IOException {
         open("/console/wine-import");
 
-        var file = page.waitForDownload(() -> button("Download all wines").click());
+        var file = page.waitForDownload(() -> button("Export all wines").click());
 
         assertThat(Files.readAllBytes(file.path())).startsWith(0xEF, 0xBB, 0xBF);
         assertThat(Files.readString(file.path())).contains("알마비바");
@@ -492,16 +488,16 @@ class ConsoleFormsIT extends ConsoleTest {
     void each_role_says_what_it_may_do_where_it_is_given() {
         open("/console/staff");
 
-        var roles = openAction(page, "Invite, or change a role").locator(".option");
+        var roles = openAction(page, "Invite staff or change a role").locator(".option");
 
         assertThat(roles)
                 .containsText(
                         new String[] {
                             "Cellar Packs, ships",
-                            "Support Answers customers",
-                            "Administrator Can do everything"
+                            "Support Handles customer enquiries",
+                            "Administrator Full access"
                         });
-        assertThat(roles.first()).containsText("Returns, Counter, Stock, Till file.");
+        assertThat(roles.first()).containsText("Returns, Point of sale, Inventory, POS import.");
     }
 
     @Test
@@ -511,8 +507,8 @@ class ConsoleFormsIT extends ConsoleTest {
         var dialog = dialog();
 
         button("Repair").click();
-        assertThat(dialog).containsText("its customer is told. 450,000 won");
-        dialog.getByText("End the order, and return its money").click();
+        assertThat(dialog).containsText("the customer is notified. 450,000 won");
+        dialog.getByText("Cancel and refund the order").click();
         assertThat(dialog).not().containsText("450,000");
         dialog.locator("button.danger").click();
         button("Acknowledge").click();
@@ -545,7 +541,7 @@ class ConsoleFormsIT extends ConsoleTest {
         return Stream.of(pointers).map(pointer -> wine.at(pointer).asString());
     }
 
-    /// @param fields each `name=value`
+    /// @param fields the fields, each as `name=value`
     private static void fill(Locator form, String... fields) {
         for (var field : fields) {
             input(form, field).fill(field.substring(field.indexOf('=') + 1));

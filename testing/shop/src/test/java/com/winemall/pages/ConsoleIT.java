@@ -224,9 +224,9 @@ class ConsoleIT extends ConsoleTest {
         open("/console/mails");
         page.getByLabel("Email address").fill(customer.email());
         page.getByLabel("Password").fill(customer.password());
-        button("Sign in").click();
+        button("Log in").click();
 
-        assertThat(heading("This page is for staff")).isVisible();
+        assertThat(heading("Staff access required")).isVisible();
         assertThat(page).hasURL(address + "/console/mails");
         assertThat(page.locator("nav a")).hasCount(0);
     }
@@ -238,7 +238,7 @@ class ConsoleIT extends ConsoleTest {
         button("한국어").click();
         assertThat(heading("재고")).isVisible();
         button("English").click();
-        assertThat(heading("Stock")).isVisible();
+        assertThat(heading("Inventory")).isVisible();
     }
 
     @Test
@@ -248,7 +248,7 @@ class ConsoleIT extends ConsoleTest {
         openAsAdministrator("/console/returns");
 
         button(row, "Mark as received").click();
-        dialog().getByLabel("Do not sell them").check();
+        dialog().getByLabel("Write off as broken").check();
         button(dialog(), "Mark as received").click();
 
         assertThat(row.locator(":text-is('refunded')")).isVisible();
@@ -273,9 +273,8 @@ class ConsoleIT extends ConsoleTest {
                 .isFocused();
 
         press(page.getByRole(AriaRole.RADIO).first(), "ArrowRight");
-        assertThat(page.getByText("The customer is told")).isVisible();
-        assertThat(page.getByText("Bottles that were set aside go to backorders or the waitlist"))
-                .isVisible();
+        assertThat(page.getByText("The customer sees")).isVisible();
+        assertThat(page.getByText("Reserved bottles go to backorders or the waitlist")).isVisible();
         assertThat(page.getByText("ReleaseStock").first()).isAttached();
         assertThat(page.getByText("ReleaseStock").first()).isHidden();
         byRole(AriaRole.TEXTBOX, "Reason").focus();
@@ -321,7 +320,7 @@ class ConsoleIT extends ConsoleTest {
         var keys = new Keys(page);
 
         keys.enter(menu(page, "Wines"));
-        keys.enter(link("Add a wine"));
+        keys.enter(link("Add wine"));
         keys.type(field("Name"), "Kabinett");
         keys.type(field("Producer"), "Weingut Test");
         keys.type(field("Type"), "White");
@@ -333,7 +332,7 @@ class ConsoleIT extends ConsoleTest {
         keys.type(page.getByLabel("Price"), "40000");
         keys.type(field("Bottles on hand"), "12");
         keys.send();
-        assertThat(page.locator("main .notice")).containsText("is in the shop");
+        assertThat(page.locator("main .notice")).containsText("was added to the catalogue");
         var added = awaitAddedWine();
         assertThat(added.get("type").asString()).isEqualTo("WHITE");
         assertThat(added.get("nonVintage").asBoolean()).isTrue();
@@ -342,11 +341,11 @@ class ConsoleIT extends ConsoleTest {
         assertThat(page.locator("main .notice")).containsText("was deleted");
 
         keys.enter(page.locator("main a[href$='%s']".formatted(wine.id())));
-        keys.choose("Receive bottles");
+        keys.choose("Receive stock");
         keys.type(dialog().getByLabel("Bottles"), "60");
         keys.type(dialog().getByLabel("Reference"), "delivery note 7");
         keys.send();
-        assertThat(page.getByText("The bottles are in stock.")).isVisible();
+        assertThat(page.getByText("Stock received.")).isVisible();
 
         keys.enter(menu(page, "Orders"));
         keys.enter(tab(page, "Packing"));
@@ -354,17 +353,17 @@ class ConsoleIT extends ConsoleTest {
         keys.enter(link(numberOf(paid)));
         keys.choose("Refund");
         keys.press(page.getByLabel("Bottles of " + titleOf(wine)), "ArrowUp");
-        keys.press(dialog().getByLabel("Put the bottles back on sale"), "Space");
+        keys.press(dialog().getByLabel("Restock bottles"), "Space");
         keys.type(dialog().getByLabel("Reason"), "broken");
         keys.send();
-        assertThat(page.getByText("39,000 won: under way")).isVisible();
+        assertThat(page.getByText("39,000 won: pending")).isVisible();
 
         keys.enter(tab(page, "Packing"));
         // The refund has changed what belongs in the box.
-        keys.enter(link("Check the bottles"));
+        keys.enter(link("Check items"));
         keys.press(page.getByLabel(titleOf(wine)), "Space");
         assertThat(page.getByText("Packed. Scan or type")).isVisible();
-        keys.enter(link("That was the last one"));
+        keys.enter(link("All done"));
         assertThat(page.locator("h1")).hasText("Packing");
         var number = newTrackingNumber();
         keys.type(page.getByLabel("Tracking number"), number);
@@ -373,8 +372,7 @@ class ConsoleIT extends ConsoleTest {
         assertThat(page.getByText("CJ " + number)).isVisible();
 
         keys.enter(tab(page, "Pick-up"));
-        keys.type(
-                page.getByLabel("The customer's code"), ready.read().get("pickupCode").asString());
+        keys.type(page.getByLabel("Pick-up code"), ready.read().get("pickupCode").asString());
         keys.send();
         keys.press(page.getByLabel("I have checked the ID"), "Space");
         keys.enter(button("Mark as picked up"));
@@ -382,13 +380,13 @@ class ConsoleIT extends ConsoleTest {
 
         keys.enter(tab(page, "Returns"));
         keys.enter(button(returned, "Mark as received"));
-        keys.press(dialog().getByLabel("Put the bottles back on sale"), "Space");
+        keys.press(dialog().getByLabel("Restock bottles"), "Space");
         keys.enter(dialog().locator("button.danger"));
         assertThat(returned.locator(":text-is('refunded')")).isVisible();
 
         keys.enter(menu(page, "Settings"));
         keys.enter(tab(page, "Staff"));
-        keys.enter(action(page, "Invite, or change a role"));
+        keys.enter(action(page, "Invite staff or change a role"));
         keys.type(dialog().getByLabel("Email address"), newColleague());
         keys.press(page.getByRole(AriaRole.RADIO).first(), "ArrowDown");
         keys.enter(button("Assign role"));
@@ -401,7 +399,7 @@ class ConsoleIT extends ConsoleTest {
     @Test
     void enter_in_the_search_for_a_wine_does_not_plan_the_release() {
         openAsAdministrator("/console/events");
-        page.getByText("Plan a release").click();
+        page.getByText("Create release").click();
         Map.of("Bottles", "6", "Opens", typed(atHour(30, 14)), "Closes", typed(atHour(30, 20)))
                 .forEach((label, value) -> field(label).fill(value));
         assertThat(page.locator("#productId option").nth(1)).isAttached();
@@ -411,7 +409,7 @@ class ConsoleIT extends ConsoleTest {
         page.keyboard().press("Enter");
         // Submitting the form would move the focus to the wine that is not chosen yet.
         assertThat(page.getByLabel("Find a wine")).isFocused();
-        button("Plan release").click();
+        button("Schedule release").click();
 
         assertThat(page.locator("#productId")).hasValue("");
         assertThat(sentChanges()).isEmpty();
@@ -452,7 +450,7 @@ class ConsoleIT extends ConsoleTest {
 
         assertThat(page.locator("h1")).containsText("1 database has lost data");
         assertThat(page.getByText("Orders, entries and payments are stopped.")).isVisible();
-        assertThat(page.getByText("The clock of Redis is 3 minutes behind")).isVisible();
+        assertThat(page.getByText("The clock on Redis is 3 minutes behind")).isVisible();
 
         button("Mark as repaired").first().click();
         var dialog = page.getByRole(AriaRole.DIALOG);
@@ -506,7 +504,7 @@ class ConsoleIT extends ConsoleTest {
         answer("/api/dead-letters\\?.*q=database.*", () -> SystemFaults.pageOf(List.of(match)));
         answer(redrive, () -> faults.deadLetter(match.get("error").toString(), "REDRIVEN"));
         openAsAdministrator("/console/dead-letters");
-        page.getByLabel("Find").fill("database");
+        page.getByLabel("Search").fill("database");
         assertThat(page).hasURL(Pattern.compile("q=database"));
         assertThat(page.locator("tbody tr")).hasCount(1);
 
@@ -521,8 +519,8 @@ class ConsoleIT extends ConsoleTest {
 
     @ParameterizedTest
     @CsvSource({
-        "CELLAR, Today; Orders: Orders Packing Deliveries Pick-up Returns Counter; Wines: Stock Till_file",
-        "SUPPORT, Today; Orders: Orders Packing Returns Counter; Customers: Customers Emails; Finances: Sales VAT Payments Transfers Bank_statements Invoices"
+        "CELLAR, Today; Orders: Orders Packing Deliveries Pick-up Returns Point_of_sale; Wines: Inventory POS_import",
+        "SUPPORT, Today; Orders: Orders Packing Returns Point_of_sale; Customers: Customers Emails; Finances: Sales VAT Payments Transfers Bank_statements Invoices"
     })
     void staff_see_the_pages_of_their_role(String role, String menu) {
         openAs(role, "/console/staff");
@@ -572,7 +570,7 @@ class ConsoleIT extends ConsoleTest {
 
         menu(page, "Wines").click();
 
-        assertThat(heading("Stock").first()).isVisible();
+        assertThat(heading("Inventory").first()).isVisible();
         assertThat(menu(page, "Wines")).isHidden();
     }
 
@@ -582,8 +580,8 @@ class ConsoleIT extends ConsoleTest {
         openAsAdministrator("/console/orders/" + order.id());
         var reason = Map.of("Reason", "restart");
 
-        sendForm("Ask again", "Ask again now", reason);
-        assertThat(page.getByText("Done: Ask again.")).isVisible();
+        sendForm("Retry", "Retry now", reason);
+        assertThat(page.getByText("Done: Retry.")).isVisible();
         sendForm("Pause", "Pause order", reason);
         assertThat(page.getByText("Done: Pause.")).isVisible();
         sendForm("Resume", "Resume order", reason);
@@ -606,17 +604,17 @@ class ConsoleIT extends ConsoleTest {
         openAsAdministrator("/products/" + wine.id());
         var drawn = page.locator(".bottle img").boundingBox();
         var photo = page.getByAltText("Photo of " + titleOf(wine)).first();
-        var file = page.getByLabel("Upload a photo");
+        var file = page.getByLabel("Upload photo");
         open("/console/stock/" + wine.id());
 
         file.setInputFiles(new FilePayload("a.png", "image/png", "no photo".getBytes(UTF_8)));
-        assertThat(page.getByRole(AriaRole.ALERT)).containsText("The shop cannot read this file");
+        assertThat(page.getByRole(AriaRole.ALERT)).containsText("This file cannot be read");
         file.setInputFiles(new FilePayload("a.webp", "image/webp", WEBP));
         var first = awaitPhoto(wine, 0);
         assertThat(photo).hasAttribute("src", first);
         file.setInputFiles(new FilePayload("b.png", "image/png", largePhoto()));
         var second = awaitPhoto(wine, 1);
-        button("Show it first").click();
+        button("Set as main photo").click();
         assertThat(photo).hasAttribute("src", second);
 
         // The shop refuses WebP and bodies of more than 256 KB, so the page has converted both
@@ -635,7 +633,7 @@ class ConsoleIT extends ConsoleTest {
         page.locator(".wine-photos li > button.push").first().click();
         confirm();
         assertThat(photo).hasAttribute("src", first);
-        button("Remove the photo").click();
+        button("Remove photo").click();
         confirm();
         assertThat(photo).isHidden();
     }
@@ -677,10 +675,10 @@ class ConsoleIT extends ConsoleTest {
         var order = buy(shop.newShopper(), wine, 1, DELIVERY);
         openAs("CELLAR", "/console/stock/" + wine.id());
         sendForm(
-                "Receive bottles",
+                "Receive stock",
                 "Add to stock",
                 Map.of("Bottles", "60", "Reference", "delivery note 7"));
-        assertThat(page.getByText("The bottles are in stock.")).isVisible();
+        assertThat(page.getByText("Stock received.")).isVisible();
         assertThat(merchant.stockOf(wine)).isEqualTo(available(60));
         assertThat(merchant.read(wine.path() + "/movements").toString())
                 .contains("delivery note 7");
@@ -707,13 +705,13 @@ class ConsoleIT extends ConsoleTest {
         bottles.fill("1");
         assertThat(page.getByText("The customer gets 39,000 won")).isVisible();
         button("All bottles").click();
-        assertThat(page.getByText("The order ends")).isVisible();
+        assertThat(page.getByText("The order will be closed")).isVisible();
         bottles.fill("1");
-        page.getByLabel("Put the bottles back on sale").check();
+        page.getByLabel("Restock bottles").check();
         assertThat(button("Refund 39,000 won")).isVisible();
         sendForm("Refund", "Refund 39,000 won", Map.of("Reason", "broken"));
 
-        assertThat(page.getByText("39,000 won: under way")).isVisible();
+        assertThat(page.getByText("39,000 won: pending")).isVisible();
         assertThat(heading("Refunds")).isVisible();
         merchant.awaitStock(wine, available(1));
         assertThat(sentChanges())
@@ -741,7 +739,7 @@ class ConsoleIT extends ConsoleTest {
                         Pattern.compile("Cuvée.*2.*250,000 won.*500,000 won.*Total450,000 won"));
         var messages = page.locator(".technical td code:not(:empty)");
         assertThat(messages.first()).isHidden();
-        page.getByText("Technical history").click();
+        page.getByText("Processing history").click();
         assertThat(messages.first()).isVisible();
     }
 
@@ -752,10 +750,10 @@ class ConsoleIT extends ConsoleTest {
         create("/api/keys", Map.of("name", old, "roles", List.of("CELLAR")));
         openAsAdministrator("/console/integrations");
 
-        action(page, "Create a key").click();
+        action(page, "Create API key").click();
         page.getByLabel("Cellar and Support").check();
         dialog().locator("[name=name]").fill(name);
-        button("Create the key").click();
+        button("Generate key").click();
 
         assertThat(page.getByLabel("New key")).hasValue(Pattern.compile("^wmk_.+"));
         assertThat(sentChanges().getLast()).contains(name, "[\"CELLAR\",\"SUPPORT\"]");
@@ -782,7 +780,7 @@ class ConsoleIT extends ConsoleTest {
         remove.click();
         confirm();
         assertThat(remove).hasCount(0);
-        action(page, "Invite, or change a role").click();
+        action(page, "Invite staff or change a role").click();
         dialog().locator(":text-is('Support')").click();
         sendForm("", "Assign role", Map.of("Email address", invited));
 
@@ -803,20 +801,20 @@ class ConsoleIT extends ConsoleTest {
     void a_release_is_planned_changed_run_and_closed() {
         var wine = merchant.addWine(60);
         openAsAdministrator("/console/events");
-        page.getByText("Plan a release").click();
+        page.getByText("Create release").click();
         choose(wine);
         field("Bottles").fill("60");
         var start = atHour(30, 14);
         field("Opens").fill(typed(start));
-        button("Plan release").click();
+        button("Schedule release").click();
         var release = awaitPlannedSale();
-        action(page, "Change the release").click();
+        action(page, "Edit release").click();
         field("Bottles").fill("48");
         button("Save").click();
         assertThat(page.locator("main").getByText("Saved.")).isVisible();
 
         action(page, "Open now").click();
-        assertThat(page.getByText("Set aside, not paid yet")).isVisible();
+        assertThat(page.getByText("Reserved, awaiting payment")).isVisible();
         action(page, "Pause").click();
         confirm();
         button("Resume").click();
@@ -843,13 +841,13 @@ class ConsoleIT extends ConsoleTest {
         assertThat(page.getByText("6 units are missing.")).isVisible();
 
         sendForm(
-                "A delivery for this sale",
+                "Receive stock for this sale",
                 "Add to stock",
-                Map.of("Delivered", "6", "Reference", "pallet"));
-        assertThat(page.getByText("The bottles are in stock.")).isVisible();
+                Map.of("Quantity received", "6", "Reference", "pallet"));
+        assertThat(page.getByText("Stock received.")).isVisible();
         open("/console/events/" + release.id());
-        action(page, "Change the release").click();
-        page.getByLabel("Time to pay after waiting").selectOption("PT30M");
+        action(page, "Edit release").click();
+        page.getByLabel("Waitlist payment window").selectOption("PT30M");
         field("Bottles").fill("72");
         button("Save").click();
 
@@ -867,11 +865,11 @@ class ConsoleIT extends ConsoleTest {
         customers.getLast().enter(release).expect(202);
         openAsAdministrator("/console/events/" + release.id());
 
-        action(page, "Cancel the sale").click();
-        dialog().getByLabel("Your message to the customers").fill("Corked.");
+        action(page, "Cancel sale").click();
+        dialog().getByLabel("Message to customers").fill("Corked.");
         confirm();
 
-        assertThat(page.getByText("1 order cancelled, 2 customers told.")).isVisible();
+        assertThat(page.getByText("1 order cancelled, 2 customers notified.")).isVisible();
         assertThat(merchant.read(release.path()).get("calledOff").asString()).isEqualTo("Corked.");
     }
 
@@ -895,7 +893,7 @@ class ConsoleIT extends ConsoleTest {
         confirm();
         assertThat(rows.first()).containsText("Approved by " + ADMINISTRATOR);
         button("Reject").click();
-        dialog().getByLabel("Message to the customer").fill("One for each household.");
+        dialog().getByLabel("Message to customer").fill("One for each household.");
         confirm();
 
         assertThat(rows.last().locator("td").last()).hasText("cancelled");
@@ -943,13 +941,13 @@ class ConsoleIT extends ConsoleTest {
         closeCampaignsAfterTest();
         openAsAdministrator("/console/coupons");
         action(page, "New campaign").click();
-        page.getByText("Percent", exactly()).click();
+        page.getByText("Percentage", exactly()).click();
         sendForm(
                 "",
                 "Start campaign",
                 Map.of(
                         "Name", "New year",
-                        "How much (%)", "10",
+                        "Discount value (%)", "10",
                         "Coupons", "500",
                         "Valid until", typed(end)));
         assertThat(page.getByText("Saved.")).isVisible();
@@ -987,10 +985,10 @@ class ConsoleIT extends ConsoleTest {
                                 .contains(bouncing));
         openAsAdministrator("/console/mails?orderId=" + order.id());
 
-        var subject = "Your wines are set aside";
+        var subject = "Your wines are reserved";
         page.locator("summary").getByText(subject).click();
         assertThat(page.locator("td pre")).containsText("Kim Seoyeon");
-        button("Send again").click();
+        button("Resend").click();
         button(row(bouncing), "Resume sending").click();
         dialog().getByLabel("Reason").fill("it works again");
         confirm();
@@ -1023,7 +1021,7 @@ class ConsoleIT extends ConsoleTest {
         isRunning.set(false);
 
         assertThat(page.locator("progress")).isHidden();
-        assertThat(row("no ended order holds stock")).containsText("holds");
+        assertThat(row("no ended order holds stock")).containsText("passed");
     }
 
     /// Opens a form by its title, fills it in and sends it.

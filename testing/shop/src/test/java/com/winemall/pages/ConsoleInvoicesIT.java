@@ -22,11 +22,11 @@ class ConsoleInvoicesIT extends ConsoleTest {
         assertThat(page.getByText("Ask your accountant before you turn invoices on")).isVisible();
 
         field("Issue invoices and credit notes").check();
-        field("Prefix of the numbers").fill("web/");
+        field("Invoice number prefix").fill("web/");
         button("Save").click();
-        assertThat(page.getByText("A prefix has only capital letters")).isVisible();
-        field("Prefix of the numbers").fill("WEB-");
-        field("Closing text (English)").fill("Thank you.");
+        assertThat(page.getByText("Use only capital letters")).isVisible();
+        field("Invoice number prefix").fill("WEB-");
+        field("Footer text (English)").fill("Thank you.");
 
         assertThat(send(button("Save")).status()).isEqualTo(200);
         var saved = merchant.read("/api/settings").at("/settings/invoices");
@@ -41,9 +41,9 @@ class ConsoleInvoicesIT extends ConsoleTest {
         order.awaitInvoices(1);
         openAs("SUPPORT", "/console/orders/" + order.id());
 
-        var form = Console.openAction(page, "Change the billing address");
+        var form = Console.openAction(page, "Edit billing address");
         form.getByLabel("Company (optional)").fill("Seoul Bistro");
-        button(form, "Save the billing address").click();
+        button(form, "Save billing address").click();
 
         var newest = order.awaitInvoices(3).get(2);
         var number = newest.get("number").asString();
@@ -52,7 +52,7 @@ class ConsoleInvoicesIT extends ConsoleTest {
         open("/console/invoices");
         assertThat(row("Invoice " + number)).containsText(numberOf(order));
         field("Month").fill(newest.get("date").asString().substring(0, 7));
-        var file = page.waitForDownload(() -> button("Download the month").click());
+        var file = page.waitForDownload(() -> button("Download ZIP").click());
         try (var zip = new ZipFile(file.path().toFile())) {
             assertThat(zip.stream().map(it -> it.getName())).contains("list.csv", number + ".pdf");
         }
@@ -90,9 +90,9 @@ class ConsoleInvoicesIT extends ConsoleTest {
         openAs("SUPPORT", "/console");
 
         assertThat(link("Invoices may be missing after a data loss")).isVisible();
-        link("1 order lacks an invoice or a credit note").click();
+        link("1 order is missing an invoice or a credit note").click();
 
         assertThat(row("7F50 D1A6")).containsText("user-service did not answer");
-        assertThat(page.getByText("that the shop still has is 2027-000041")).isVisible();
+        assertThat(page.getByText("on record before the loss is 2027-000041")).isVisible();
     }
 }

@@ -47,7 +47,7 @@ class ConsoleLayoutIT extends ConsoleTest {
         page.locator("h1").click();
         assertThat(first).isHidden();
 
-        new Keys(page).choose("Receive bottles");
+        new Keys(page).choose("Receive stock");
         assertThat(dialog()).isVisible();
         assertThat(first).isHidden();
         page.keyboard().press("Escape");

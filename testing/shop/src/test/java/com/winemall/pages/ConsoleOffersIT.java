@@ -29,7 +29,7 @@ class ConsoleOffersIT extends ConsoleTest {
     void a_ballot_of_two_wines_is_planned_with_a_minimum() {
         var wines = addWines(3, 12);
         openAsAdministrator("/console/events");
-        link("Plan a ballot").click();
+        link("Create ballot").click();
 
         for (int i = 0; i < 3; i++) {
             choose(wines.get(i));
@@ -41,16 +41,16 @@ class ConsoleOffersIT extends ConsoleTest {
         button("Remove wine 2").click();
         assertThat(page.locator("#productId-2")).hasValue(wines.get(2).id());
         page.locator("[name=name]").fill("Winter");
-        page.getByLabel("Minimum for an order").fill("2");
-        page.getByLabel("Wines that one person can win").fill("1");
+        page.getByLabel("Minimum order quantity").fill("2");
+        page.getByLabel("Maximum wines per winner").fill("1");
         var start = atHour(30, 14);
         page.getByLabel("Entries open").fill(typed(start));
         assertThat(page.locator("[name=drawAt]"))
                 .hasAttribute("min", typed(start.plus(Duration.ofDays(8).plusHours(1))));
-        button("Plan ballot").click();
+        button("Schedule ballot").click();
 
         var ballot = awaitPlannedSale();
-        assertThat(page.locator("main")).containsText("The ballot is planned.");
+        assertThat(page.locator("main")).containsText("Ballot scheduled.");
         assertThat(
                         Stream.of(
                                         "/kind",
@@ -77,7 +77,7 @@ class ConsoleOffersIT extends ConsoleTest {
         page.waitForRequest(
                 it -> it.url().contains("/holders?productId=" + wines.get(2).id()),
                 page.locator("[name=item]").nth(2)::check);
-        var form = openAction(page, "Change the quantity");
+        var form = openAction(page, "Edit quantity");
         assertThat(form.getByLabel("New quantity")).hasValue("24");
         form.getByLabel("New quantity").fill("30");
         form.locator(".primary").click();
@@ -90,7 +90,7 @@ class ConsoleOffersIT extends ConsoleTest {
         assertThat(merchant.read(release.path()).get("items").findValuesAsString("quantity"))
                 .containsExactly("6", "6", "29");
 
-        action(page, "Cancel this wine").click();
+        action(page, "Remove from sale").click();
         dialog().locator("[name=message]").fill("Corked.");
         confirm();
         assertThat(
@@ -110,7 +110,7 @@ class ConsoleOffersIT extends ConsoleTest {
         page.getByLabel("Paste from your spreadsheet").fill(emails.getFirst() + "\t1\t7");
         assertThat(page.locator(".list-editor [role=status] p"))
                 .containsText(new String[] {"1 of 6", "That is 1 unit too many"});
-        assertThat(button("Save and send the offers")).isHidden();
+        assertThat(button("Save and send offers")).isHidden();
 
         var file =
                 "Email,%s,%s\n%s,4,0\n%s,2,5"
@@ -122,7 +122,7 @@ class ConsoleOffersIT extends ConsoleTest {
         page.getByLabel("Or upload a file").setInputFiles(csv(file));
         assertThat(page.locator(".file-import").getByLabel(titleOf(wines.get(1)))).hasValue("3");
         button("Use this list").click();
-        button("Save and send the offers").click();
+        button("Save and send offers").click();
 
         assertThat(page.locator(".shares td.amount"))
                 .hasText(new String[] {"0 of 4 taken", "–", "0 of 2 taken", "0 of 5 taken"});
@@ -159,10 +159,10 @@ class ConsoleOffersIT extends ConsoleTest {
         setBeaconDown(true);
         advanceTo(ballot, "listClosesAt", "LISTED");
         advanceTo(ballot, "drawAt", "AWAITING_BEACON");
-        assertThat(page.locator("main .notice.warning")).containsText("the draw waits");
+        assertThat(page.locator("main .notice.warning")).containsText("The draw is waiting");
         assertThat(button("Readmit")).isHidden();
-        assertThat(button("Download the result")).isHidden();
-        assertThat(page.waitForDownload(button("Download the list")::click).path())
+        assertThat(button("Download results")).isHidden();
+        assertThat(page.waitForDownload(button("Download list")::click).path())
                 .content()
                 .contains("\"person\"");
     }
@@ -201,7 +201,7 @@ class ConsoleOffersIT extends ConsoleTest {
         var row = row(entrant.login().email());
         button(row, "Exclude").click();
         row.getByLabel("Reason").fill(REASON);
-        button(row, "Exclude and send the email").click();
+        button(row, "Exclude and notify").click();
         assertThat(button(row, "Readmit")).isVisible();
     }
 

@@ -84,7 +84,7 @@ abstract class ConsoleTest extends BrowserTest {
         assertThat(forbidden).isEmpty();
     }
 
-    /// @param role `CELLAR` or `SUPPORT`
+    /// @param role the role, `CELLAR` or `SUPPORT`
     void openAs(String role, String path) {
         logInAs(role);
         open(path);
@@ -151,7 +151,7 @@ abstract class ConsoleTest extends BrowserTest {
 
     /// Returns the fields with which a sale offers several wines in place of one.
     ///
-    /// @param bottles of the wine at an index
+    /// @param bottles the bottle count for each wine index
     static Map<String, Object> items(List<Wine> wines, IntUnaryOperator bottles) {
         Map<String, Object> fields = new HashMap<>();
         fields.put("productId", null);

@@ -44,18 +44,18 @@ class CustomerPagesIT extends ConsoleTest {
                         .get("id")
                         .asString();
         chooseFile();
-        button("Check the file").click();
-        assertThat(page.getByText("The consent has no date")).isVisible();
+        button("Preview import").click();
+        assertThat(page.getByText("Consent is not imported because it has no date")).isVisible();
         assertThat(merchant.read("/api/users?email=" + email)).isEmpty();
         button("Import 1 customer").click();
-        link("Show the customers").click();
+        link("View customers").click();
         assertThat(row(email)).containsText(group);
         assertThat(row(buyer.login().email())).containsText("2,450,000 won");
         row(buyer.login().email()).getByLabel("Select Lee Jun").check();
         page.locator(".selection select").selectOption(club);
-        button("Add to the group").click();
+        button("Add to group").click();
 
-        assertThat(page.getByText("The group has been changed.")).isVisible();
+        assertThat(page.getByText("Group updated.")).isVisible();
         assertThat(
                         merchant.read("/api/customer-groups/" + club + "/members")
                                 .findValuesAsString("email"))
@@ -89,9 +89,9 @@ class CustomerPagesIT extends ConsoleTest {
         assertThat(heading("All customers")).isHidden();
         button("Set up").click();
         page.locator("[name=code]").fill(codeOf(page.locator("main p > code").textContent()));
-        button("Switch on").click();
+        button("Turn on").click();
         assertThat(page.locator("main li > code").first()).isVisible();
-        button("Open the console").click();
+        button("Open console").click();
 
         assertThat(row(staff.email())).isVisible();
     }
@@ -102,12 +102,12 @@ class CustomerPagesIT extends ConsoleTest {
         openAs("SUPPORT", "/console/customers/" + customer.id());
         var notice = page.getByText(STAFF_NAME + " blocked this account");
 
-        action(page, "Block the account").click();
-        page.getByLabel("Why is it blocked?").fill("Resells wine");
+        action(page, "Block account").click();
+        page.getByLabel("Reason for blocking").fill("Resells wine");
         confirm();
         assertThat(notice).containsText("Resells wine");
         assertThat(statusOfLogin(customer.login())).isEqualTo(403);
-        action(page, "Unblock the account").click();
+        action(page, "Unblock account").click();
         confirm();
 
         assertThat(notice).isHidden();
@@ -123,7 +123,7 @@ class CustomerPagesIT extends ConsoleTest {
 
         page.navigate(shop.awaitLink(email, "/api/advertising/unsubscribe"));
         button("Unsubscribe").click();
-        assertThat(page.getByText("You are unsubscribed.")).isVisible();
+        assertThat(page.getByText("You are unsubscribed")).isVisible();
 
         open("/claim?customer=" + id);
         button("Email me the link").click();
@@ -132,7 +132,7 @@ class CustomerPagesIT extends ConsoleTest {
         page.navigate(shop.awaitLink(email, "/claim?token="));
         assertThat(page.getByLabel("I agree to receive advertising")).not().isChecked();
         page.getByLabel("New password").fill(unique("cellar door"));
-        button("Save and sign in").click();
+        button("Save and log in").click();
 
         assertThat(link("Kim Seoyeon")).isVisible();
         assertThat(merchant.read("/api/users/" + id).propertyNames())
@@ -143,16 +143,16 @@ class CustomerPagesIT extends ConsoleTest {
         openAsAdministrator("/console/customer-import");
         page.getByLabel("Choose a file")
                 .setInputFiles(csv("Email,Name,Newsletter\n%s,Kim Seoyeon,yes".formatted(email)));
-        page.getByLabel("Add all of them to a group").fill(group);
+        page.getByLabel("Add all to a group").fill(group);
     }
 
     private void importWithConsent() {
         chooseFile();
-        page.getByLabel("Where they agreed").fill("Checkout");
-        page.getByLabel("Last day on which").fill("2025-06-30");
-        button("Check the file").click();
+        page.getByLabel("Consent source").fill("Checkout");
+        page.getByLabel("Latest consent date").fill("2025-06-30");
+        button("Preview import").click();
         button("Import 1 customer").click();
-        assertThat(link("Show the customers")).isVisible();
+        assertThat(link("View customers")).isVisible();
     }
 
     private void announceTo(String groupId) {

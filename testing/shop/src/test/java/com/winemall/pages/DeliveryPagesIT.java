@@ -39,18 +39,18 @@ class DeliveryPagesIT extends ShoppingTest {
         remember();
         checkOutForDelivery();
         assertThat(field("Street and town")).hasValue("1 Home-ro");
-        assertThat(field("Note to the courier (optional)")).hasValue("Ring twice");
+        assertThat(field("Delivery instructions (optional)")).hasValue("Ring twice");
 
-        button("Remove this address from the list").click();
+        button("Remove this address").click();
         assertThat(field("Street and town")).isEmpty();
         assertThat(customer.login().get("/api/addresses").list()).hasSize(1);
         field("Previous addresses")
                 .selectOption(new SelectOption().setLabel("Lee Jun, 2 Office-ro, 30128"));
         assertThat(field("Street and town")).hasValue("2 Office-ro");
-        field("Note to the courier (optional)").fill("Second floor");
+        field("Delivery instructions (optional)").fill("Second floor");
 
         assertThat(order()).contains("2 Office-ro", "Lee Jun", "\"note\":\"Second floor\"");
-        assertThat(page.getByText("Note to the courier: Second floor")).isVisible();
+        assertThat(page.getByText("Delivery instructions: Second floor")).isVisible();
     }
 
     @Test
@@ -72,7 +72,7 @@ class DeliveryPagesIT extends ShoppingTest {
                 route -> refuse(route, 503, "ADDRESS_SEARCH_UNAVAILABLE"),
                 new Page.RouteOptions().setTimes(1));
         search("while it is down");
-        assertThat(page.getByText("The address search is unavailable")).isVisible();
+        assertThat(page.getByText("Address search is unavailable")).isVisible();
         search("세종대로 110");
         page.getByText("110 Sejong-daero, Jung-gu").click();
 
@@ -92,7 +92,7 @@ class DeliveryPagesIT extends ShoppingTest {
 
         assertThat(field("Phone")).isFocused();
         assertThat(field("Phone"))
-                .hasAccessibleDescription(Pattern.compile("check this phone number"));
+                .hasAccessibleDescription(Pattern.compile("Enter a valid phone number"));
         assertThat(field("Postal code")).hasAccessibleDescription(Pattern.compile("South Korea"));
         field("Phone").fill("010-1234-5678");
         assertThat(field("Phone")).hasAttribute("aria-invalid", "false");
@@ -109,7 +109,7 @@ class DeliveryPagesIT extends ShoppingTest {
         field("Postal code").fill("04524");
         field("Street and town").fill("1 Queen's Road");
 
-        button("Send it to another country").click();
+        button("Ship to another country").click();
         field("Country").selectOption("HK");
         field("Town").fill("Central");
 
@@ -133,13 +133,13 @@ class DeliveryPagesIT extends ShoppingTest {
         assertThat(page.getByText("The final cost depends on your address")).isVisible();
         field("Postal code").fill("63122");
         assertThat(button("Order and pay 256,000 won")).isVisible();
-        button("One more").click();
-        assertThat(page.getByText("Delivery costs 12,000 won")).isVisible();
+        button("Increase quantity").click();
+        assertThat(page.getByText("below includes 12,000 won for delivery")).isVisible();
 
-        button("Send it to another country").click();
+        button("Ship to another country").click();
         field("Country").selectOption("FR");
         field("Town").fill("Ceyrat");
-        assertThat(page.getByText("We do not send wine to this place")).isVisible();
+        assertThat(page.getByText("We do not deliver to this address")).isVisible();
         assertThat(page.locator("form:has(#place) input:invalid"))
                 .hasAttribute("name", "postalCode");
 
@@ -154,7 +154,7 @@ class DeliveryPagesIT extends ShoppingTest {
         chargeByZone();
         visit(pageOf(unpaidOrder(customer)));
 
-        field("Delivery or pick-up").selectOption("DELIVERY");
+        field("Delivery method").selectOption("DELIVERY");
         search("세종대로 110");
         page.getByText("110 Sejong-daero, Jung-gu").click();
 
@@ -170,17 +170,16 @@ class DeliveryPagesIT extends ShoppingTest {
         }
         var last = customer.order(wine, 1).awaitStatus("NOTPAYED");
         visit(pageOf(last));
-        field("Delivery or pick-up").selectOption("DELIVERY");
+        field("Delivery method").selectOption("DELIVERY");
         assertThat(button("Add to order")).isVisible();
 
         addToBox(last, first);
         open(openRelease(Map.of()));
         button("Order one bottle").click();
-        field("Delivery or pick-up").selectOption("DELIVERY");
-        button("Send it in one box with an earlier order").click();
+        field("Delivery method").selectOption("DELIVERY");
+        button("Combine with an earlier order").click();
 
-        assertThat(page.getByText("You have no paid order that is still to be packed."))
-                .isVisible();
+        assertThat(page.getByText("You have no paid orders waiting to be packed.")).isVisible();
         assertThat(button("Add to order")).hasCount(0);
     }
 
@@ -190,19 +189,19 @@ class DeliveryPagesIT extends ShoppingTest {
         // The page does not hear that the order is packed.
         page.routeWebSocket("**/live", _ -> {});
         visit(pageOf(order));
-        page.getByText("Change the address").click();
+        page.getByText("Change address").click();
         field("Street and town").fill("3 New-ro");
-        button("Save the address").click();
+        button("Save address").click();
         assertThat(page.getByText("3 New-ro, 30128")).isVisible();
 
         merchant.post(order.path() + "/packing", Map.of());
         field("Street and town").fill("4 Late-ro");
-        button("Save the address").click();
+        button("Save address").click();
         assertThat(page.getByText("This order has already been packed")).isVisible();
         page.reload();
 
         assertThat(page.getByText("Your order is packed")).isVisible();
-        assertThat(page.getByText("Change the address")).hasCount(0);
+        assertThat(page.getByText("Change address")).hasCount(0);
     }
 
     @Test
@@ -219,8 +218,8 @@ class DeliveryPagesIT extends ShoppingTest {
                         "moreTrackingNumbers",
                         List.of(second)));
         visit(pageOf(order));
-        assertThat(link("Track the parcel")).hasCount(2);
-        assertThat(link("Track the parcel").last())
+        assertThat(link("Track parcel")).hasCount(2);
+        assertThat(link("Track parcel").last())
                 .hasAttribute("href", Pattern.compile("^https://.*" + second));
 
         button("Return this wine").click();
@@ -230,7 +229,7 @@ class DeliveryPagesIT extends ShoppingTest {
         assertThat(page.getByText("You are returning 2 bottles")).isVisible();
 
         openAs("SUPPORT", "/console" + pageOf(order));
-        assertThat(page.getByText("announced")).isVisible();
+        assertThat(page.locator(".badge:text-is('requested')")).isVisible();
         action(page, "Refund").click();
         page.getByLabel("Bottles of").fill("1");
         assertThat(page.getByText("This refund settles the return")).isVisible();
@@ -240,9 +239,9 @@ class DeliveryPagesIT extends ShoppingTest {
     void a_customer_who_cancels_one_bottle_of_two_is_told_first_that_the_coupon_is_lost() {
         visit(pageOf(paidWithCoupon()));
 
-        button("Cancel bottles").click();
+        button("Remove bottles").click();
 
-        assertThat(page.locator("dialog[open]")).containsText("loses its discount of 25,000 won");
+        assertThat(page.locator("dialog[open]")).containsText("lose the discount of 25,000 won");
         assertThat(page.locator("dialog[open]")).containsText("We will refund 200,000 won");
         var request =
                 page.waitForRequest(
@@ -260,18 +259,18 @@ class DeliveryPagesIT extends ShoppingTest {
         button("Return this wine").click();
         dialog.locator("input[type=number]").fill("1");
         assertThat(dialog).containsText("we will refund 200,000 won");
-        dialog.getByLabel("Why are you returning it?").selectOption("DAMAGED");
+        dialog.getByLabel("Reason for return").selectOption("DAMAGED");
         assertThat(dialog).containsText("we will refund 225,000 won");
-        assertThat(dialog).not().containsText("loses its discount");
+        assertThat(dialog).not().containsText("lose the discount");
         dialog.locator("button.danger").click();
         assertThat(page.locator("aside div.notice")).containsText("It arrived broken or leaking");
 
         openAs("SUPPORT", "/console" + pageOf(order));
         button("Mark as received").click();
         assertThat(dialog).containsText("The customer gets 225,000 won");
-        dialog.getByLabel("Why the wine is refunded").selectOption("CHANGED_MIND");
+        dialog.getByLabel("Refund category").selectOption("CHANGED_MIND");
         assertThat(dialog).containsText("The customer gets 200,000 won");
-        dialog.getByLabel("Do not sell them").check();
+        dialog.getByLabel("Write off as broken").check();
         dialog.locator("button.danger").click();
 
         assertThat(dialog).hasCount(0);
@@ -295,7 +294,7 @@ class DeliveryPagesIT extends ShoppingTest {
         assertThat(page.getByText("6 bottles, 6 bottles refunded")).isVisible();
 
         openAs("SUPPORT", "/console" + pageOf(order));
-        assertThat(page.locator("table:has-text('Bought') td"))
+        assertThat(page.locator("table:has(th:text-is('Ordered')) td"))
                 .hasText(new String[] {titleOf(wine), "6", "6", "39,000 won", "–"});
     }
 
@@ -391,12 +390,12 @@ class DeliveryPagesIT extends ShoppingTest {
         var first = newTrackingNumber();
         var second = newTrackingNumber();
         openAs("CELLAR", "/console/packing?q=" + order.id());
-        assertThat(page.getByText("Note to the courier: Ring twice")).isVisible();
+        assertThat(page.getByText("Delivery instructions: Ring twice")).isVisible();
         button("Mark as packed").click();
         assertThat(page.locator("td .badge:text-is('packed')")).isVisible();
 
         page.getByLabel("Tracking number").fill(first);
-        button("Another parcel").click();
+        button("Add parcel").click();
         assertThat(page.getByLabel("Tracking number 2")).isFocused();
         page.keyboard().type(second);
         page.getByLabel("Carrier").fill("CJ");
@@ -404,11 +403,11 @@ class DeliveryPagesIT extends ShoppingTest {
         assertThat(page.getByText("CJ " + first + ", " + second)).isVisible();
 
         open("/console" + pageOf(order));
-        action(page, "Add a parcel, or correct a number").click();
-        assertThat(field("Numbers of additional parcels")).hasValue(second);
-        field("Numbers of additional parcels").fill(second + "\n" + newTrackingNumber() + "\n");
-        button("Save and email the customer").click();
-        assertThat(link("Track the parcel")).hasCount(3);
+        action(page, "Edit tracking").click();
+        assertThat(field("Additional tracking numbers")).hasValue(second);
+        field("Additional tracking numbers").fill(second + "\n" + newTrackingNumber() + "\n");
+        button("Save and notify customer").click();
+        assertThat(link("Track parcel")).hasCount(3);
     }
 
     @Test
@@ -429,7 +428,7 @@ class DeliveryPagesIT extends ShoppingTest {
         assertThat(page.getByText("CJ " + number)).isVisible();
         assertThat(page.locator(".row:has(> [role=alert]) > a"))
                 .hasAttribute("href", "/console" + pageOf(cancelled));
-        assertThat(page.getByText("This order was cancelled. Do not send it")).isVisible();
+        assertThat(page.getByText("This order was cancelled. Do not ship it")).isVisible();
     }
 
     @Test
@@ -444,9 +443,9 @@ class DeliveryPagesIT extends ShoppingTest {
         open("/console" + pageOf(order));
         action(page, "Unpack").click();
         button("Mark as not packed").click();
-        action(page, "Change the address").click();
+        action(page, "Change address").click();
         field("Street and town").fill("3 New-ro");
-        button("Save the address").click();
+        button("Save address").click();
 
         assertThat(page.getByText("3 New-ro, 30128")).isVisible();
         assertThat(page.getByText("address changed")).isVisible();
@@ -547,7 +546,7 @@ class DeliveryPagesIT extends ShoppingTest {
     private void checkOutForDelivery() {
         visit(pageOf(addWine(7)));
         checkOut();
-        page.getByLabel("Delivery or pick-up").selectOption("DELIVERY");
+        page.getByLabel("Delivery method").selectOption("DELIVERY");
     }
 
     /// @return the fulfilment that the shop has got

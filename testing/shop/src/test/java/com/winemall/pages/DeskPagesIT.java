@@ -50,7 +50,7 @@ class DeskPagesIT extends ConsoleTest {
         eventually().untilAsserted(this::assertFiguresOfToday);
         assertThat(page.getByText("1 order stuck, 2 messages failed")).containsText("System: ");
         assertThat(decisionAbout(paused)).containsText(": paused");
-        assertThat(decisionAbout(lacking)).containsText(": bottles are missing");
+        assertThat(decisionAbout(lacking)).containsText(": not enough stock");
         page.getByText(Pattern.compile("^\\d+ returns? to receive")).click();
         assertThat(heading("Returns")).isVisible();
     }
@@ -118,21 +118,20 @@ class DeskPagesIT extends ConsoleTest {
                 .containsText(
                         Pattern.compile(
                                 "Arrived too early, at 13:5\\d:\\d\\d: it opened at 14:00:00\\..*"
-                                        + "Arrived at 14:00:03.400, when it was sold out\\. The last bottle had gone at 14:00:03.100\\."));
+                                        + "Arrived at 14:00:03.400, when it was sold out\\. The last bottle sold at 14:00:03.100\\."));
         assertThat(storyOf(sales.unpaid()))
                 .containsText(
                         Pattern.compile(
                                 "Got 1 unit at 14:0\\d:\\d\\d\\. Not paid by.*Requested 2 more units: none granted\\."));
         assertThat(storyOf(sales.waitlisted()))
                 .containsText("the customer was still 1st when the waitlist ended.");
-        assertThat(storyOf(sales.allocation()))
-                .containsText("The customer did not take the offer in time.");
+        assertThat(storyOf(sales.allocation())).containsText("The offer expired without an order.");
         assertThat(storyOf(sales.ignored()))
                 .containsText("There is no record of an attempt from this account.");
-        assertThat(page.getByText("1st on the waitlist for it.")).isVisible();
+        assertThat(page.getByText("1st on the waitlist.")).isVisible();
         assertThat(page.getByText("Backordered, 1st in line. We will email the customer"))
                 .isVisible();
-        assertThat(page.getByText("Too few bottles were left.")).isVisible();
+        assertThat(page.getByText("Not enough stock.")).isVisible();
         assertThat(page.locator("summary").getByText(numberOf(delivered)).first()).isVisible();
     }
 
@@ -204,10 +203,10 @@ class DeskPagesIT extends ConsoleTest {
         press(button(title), "Enter");
         assertThat(page.getByLabel(title)).isFocused();
         page.getByLabel(title).fill("2");
-        page.getByLabel("Kim Seoyeon has asked for this order").check();
+        page.getByLabel("Kim Seoyeon requested this order").check();
         page.keyboard().press("Enter");
 
-        assertThat(page.locator("[role=status] .notice")).containsText("Set aside until");
+        assertThat(page.locator("[role=status] .notice")).containsText("Reserved until");
         assertThat(page.getByLabel(title)).isHidden();
         assertThat(sentChanges()).hasSize(2);
         assertThat(caller.login().get("/api/orders").body().get("content")).hasSize(1);

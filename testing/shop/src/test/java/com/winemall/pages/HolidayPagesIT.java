@@ -30,7 +30,7 @@ class HolidayPagesIT extends ShoppingTest {
         openAsAdministrator("/console/holidays");
         page.getByLabel("Last day closed").fill(last.toString());
         page.getByLabel("in English").fill("We are at the harvest.");
-        button("Close the shop").click();
+        button("Close shop").click();
         assertThat(heading("The shop is closed")).isVisible();
         assertThat(page.getByText("These releases keep their schedule")).isVisible();
         assertThat(Instant.parse(merchant.read("/api/closure").at("/closure/until").asString()))
@@ -48,8 +48,8 @@ class HolidayPagesIT extends ShoppingTest {
         assertThat(button("Pay").first()).isVisible();
 
         openAsAdministrator("/console/packing");
-        link("Open it earlier").click();
-        button("Open the shop now").click();
+        link("Reopen early").click();
+        button("Reopen now").click();
         assertThat(heading("The shop is open")).isVisible();
         logIn(customer.login());
         open("/basket");
@@ -63,10 +63,10 @@ class HolidayPagesIT extends ShoppingTest {
         merchant.afterTest(() -> merchant.login().put(path, before).expect(200));
 
         openAsAdministrator("/console/mails");
-        action(page, "Choose who gets it").click();
+        action(page, "Edit recipients").click();
         page.getByLabel("Staff email addresses").fill("a@shop.test, b@shop.test");
 
-        button("Save the addresses").click();
+        button("Save recipients").click();
 
         assertThat(page.getByText("Sent to a@shop.test, b@shop.test when")).isVisible();
         assertThat(merchant.read(path).get("addresses").values())

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class InvoicePagesIT extends ShoppingTest {
 
-    private static final String OTHER_ADDRESS = "Address the invoice to a company";
+    private static final String OTHER_ADDRESS = "Use a different billing address";
 
     @Test
     void a_company_gives_its_address_in_the_checkout_and_downloads_its_invoice()
@@ -40,7 +40,7 @@ class InvoicePagesIT extends ShoppingTest {
         button("Pay").click();
 
         // Until then, the address has the provider's parameters after the order's id.
-        assertThat(heading("Paid. We are preparing your order")).isVisible();
+        assertThat(heading("Thank you! Your order is confirmed")).isVisible();
         var number = shownOrder(customer).awaitInvoices(1).at("/0/number").asString();
         page.getByText("Invoices and billing address").click();
         assertThat(page.getByText("Billing address: Bistro du Port")).containsText("France, FR123");
@@ -58,10 +58,10 @@ class InvoicePagesIT extends ShoppingTest {
         open(order);
 
         page.getByText("Invoices and billing address").click();
-        page.getByText("Add a billing address").click();
-        assertThat(page.getByLabel("Name on the invoice")).hasValue("Kim Seoyeon");
+        page.getByText("Add billing address").click();
+        assertThat(page.getByLabel("Billing name")).hasValue("Kim Seoyeon");
         page.getByLabel("Company (optional)").fill("Seoul Bistro");
-        button("Save the billing address").click();
+        button("Save billing address").click();
 
         var documents = order.awaitInvoices(3);
         assertThat(documents.at("/2/buyer").asString()).isEqualTo("Seoul Bistro");

@@ -48,11 +48,11 @@ class OfflinePaymentPagesIT extends ShoppingTest {
         var release = openRelease(Map.of());
         open(release);
         button("Order one bottle").click();
-        page.getByLabel("Delivery or pick-up").selectOption("DELIVERY");
-        assertThat(page.getByLabel("In the store")).isDisabled();
-        assertThat(page.getByLabel("Online, now")).hasCount(0);
+        page.getByLabel("Delivery method").selectOption("DELIVERY");
+        assertThat(page.getByLabel("In store at pick-up")).isDisabled();
+        assertThat(page.getByLabel("Online payment")).hasCount(0);
 
-        page.getByLabel("Delivery or pick-up").selectOption(STORE);
+        page.getByLabel("Delivery method").selectOption(STORE);
         page.getByLabel("old enough to buy alcohol").check();
         page.getByText("won at pick-up").click();
 
@@ -72,7 +72,7 @@ class OfflinePaymentPagesIT extends ShoppingTest {
         var order = unpaidOrder(logIn());
         open(order);
 
-        page.getByLabel("By bank transfer").check();
+        page.getByLabel("Bank transfer").check();
         page.getByLabel("old enough to buy alcohol").check();
         button("Pay 450,000 won by transfer").click();
 
@@ -85,7 +85,7 @@ class OfflinePaymentPagesIT extends ShoppingTest {
                             "WineMall Ltd",
                             numberOf(order)
                         });
-        page.getByText("Pay another way").click();
+        page.getByText("Change payment method").click();
         assertThat(button("Pay 450,000 won")).isVisible();
     }
 
@@ -138,14 +138,14 @@ class OfflinePaymentPagesIT extends ShoppingTest {
         logInWithForm(login);
         open(order);
 
-        page.getByLabel("By bank transfer").check();
-        assertThat(page.getByText("only for a confirmed email address")).isVisible();
+        page.getByLabel("Bank transfer").check();
+        assertThat(page.getByText("option requires a confirmed email address")).isVisible();
         page.getByLabel("old enough to buy alcohol").check();
         button("Pay 450,000 won by transfer").click();
         assertThat(page.getByText("Please confirm your email address first")).isVisible();
 
         openAs("CELLAR", "/console" + pageOf(order));
-        var form = Console.openAction(page, "Give more time to pay");
+        var form = Console.openAction(page, "Extend payment deadline");
         form.locator("button").click();
         assertThat(form).containsText("This customer has not confirmed their email address");
     }
@@ -160,7 +160,7 @@ class OfflinePaymentPagesIT extends ShoppingTest {
 
         open("/console" + pageOf(order));
 
-        assertThat(page.getByText("This is your own order.")).isVisible();
+        assertThat(page.getByText("You cannot process your own order.")).isVisible();
         assertThat(page.locator("main .action")).hasCount(0);
     }
 
@@ -205,12 +205,12 @@ class OfflinePaymentPagesIT extends ShoppingTest {
         List<Route> refunds = new ArrayList<>();
         page.route(url -> url.contains("/api/payments/refunds?state=DUE"), refunds::add);
         openAs("SUPPORT", "/console");
-        task("transfers? to look for").focus();
+        task("transfers? expected").focus();
 
         changeAnswer(refunds.getLast(), due -> due.withObject("page").put("totalElements", 1));
 
         assertThat(task("1 refund to pay out")).isVisible();
-        assertThat(task("transfers? to look for")).isFocused();
+        assertThat(task("transfers? expected")).isFocused();
     }
 
     @Test
@@ -236,18 +236,18 @@ class OfflinePaymentPagesIT extends ShoppingTest {
     void too_little_leaves_the_order_open_and_too_much_is_a_task_until_it_is_given_back() {
         var order = unpaid("TRANSFER");
         openAs("SUPPORT", "/console");
-        task("transfers? to look for").click();
+        task("transfers? expected").click();
 
-        confirm(enterInList(order, "400000"), "50,000 won too little");
+        confirm(enterInList(order, "400000"), "Underpaid by 50,000 won");
         assertThat(page.getByText("still has 50,000 won to pay")).isVisible();
-        confirm(enterInList(order, "60000"), "10,000 won too much");
+        confirm(enterInList(order, "60000"), "Overpaid by 10,000 won");
         Console.menu(page, "Today").click();
-        task("orders? with money to give back").click();
-        var form = openAction(order, "Record money given back");
+        task("orders? with a refund owed").click();
+        var form = openAction(order, "Record manual refund");
         form.getByLabel("Bank transfer").check();
         submit(form);
 
-        assertThat(row(numberOf(order)).getByText("Record money given back")).hasCount(0);
+        assertThat(row(numberOf(order)).getByText("Record manual refund")).hasCount(0);
     }
 
     @Test
@@ -260,8 +260,8 @@ class OfflinePaymentPagesIT extends ShoppingTest {
         shop.advanceClockTo(order.paymentDueAt());
         order.awaitStatus("TIMEOUT");
         renewToken(merchant.login());
-        form.getByText("Record it").click();
-        confirm(form, "This order has ended");
+        form.getByText("Confirm payment").click();
+        confirm(form, "This order is closed");
 
         logIn(order.customer().login());
         open(order);
@@ -276,11 +276,11 @@ class OfflinePaymentPagesIT extends ShoppingTest {
         assertThat(enter("450000")).containsText("This order is already paid.");
         page.keyboard().press("Escape");
 
-        submit(Console.openAction(page, "Correct a mistake"));
+        submit(Console.openAction(page, "Correct entry"));
 
-        assertThat(page.getByText("Withdrawn by Customer 1")).isVisible();
+        assertThat(page.getByText("Voided by Customer 1")).isVisible();
         assertThat(order.status()).isEqualTo("NOTPAYED");
-        assertThat(Console.mainAction(page)).hasText("Record a payment");
+        assertThat(Console.mainAction(page)).hasText("Record payment");
     }
 
     @Test
@@ -290,15 +290,15 @@ class OfflinePaymentPagesIT extends ShoppingTest {
         order.awaitStatus("TIMEOUT").customer().awaitMails("ORDER_TIMED_OUT");
         openAs("CELLAR", "/console" + pageOf(order));
 
-        var form = Console.openAction(page, "Reinstate the order");
+        var form = Console.openAction(page, "Reinstate order");
         form.getByLabel("Amount received").fill("450000");
         submit(form);
 
         assertThat(page.getByText(Pattern.compile("moved to order .* is paid"))).isVisible();
         logIn(order.customer().login());
         open(order);
-        page.getByText("now pays for your new order").click();
-        assertThat(page.getByText("now pays for your new order")).isHidden();
+        page.getByText("applied to your new order").click();
+        assertThat(page.getByText("applied to your new order")).isHidden();
     }
 
     @Test
@@ -314,8 +314,8 @@ class OfflinePaymentPagesIT extends ShoppingTest {
         openAs("SUPPORT", "/console");
 
         task("refunds? to pay out").click();
-        var form = openAction(order, "Record the refund");
-        form.getByLabel("How it was paid").fill("In cash");
+        var form = openAction(order, "Record refund");
+        form.getByLabel("Refund method").fill("In cash");
         submit(form);
 
         assertThat(
@@ -340,8 +340,8 @@ class OfflinePaymentPagesIT extends ShoppingTest {
 
         choose("statement.xml", statement.camt());
         assertThat(page.getByText("The file has 5 new transfers.")).isVisible();
-        assertThat(row("Choi Minjun")).containsText("The bank has taken a transfer back.");
-        assertThat(row("Lee Doyun")).containsText("50,000 won too little");
+        assertThat(row("Choi Minjun")).containsText("The bank reversed a transfer.");
+        assertThat(row("Lee Doyun")).containsText("Underpaid by 50,000 won");
         assertThat(button("Record 1 transfer (450,000 won)")).isVisible();
         var paths = List.of("/console/bank-statements");
         assertThat(Accessibility.faults(page, address, paths, "en", ColorScheme.LIGHT)).isEmpty();
@@ -351,7 +351,7 @@ class OfflinePaymentPagesIT extends ShoppingTest {
         task("from a bank statement").click();
         page.getByLabel("Lee Doyun").check();
         button("Record 2 transfers (850,000 won)").click();
-        assertThat(page.getByText("2 transfers are recorded.")).isVisible();
+        assertThat(page.getByText("2 transfers recorded.")).isVisible();
         exact.awaitStatus("PREPARING");
 
         row("Aunt Park").locator(".action > button").click();
@@ -359,18 +359,18 @@ class OfflinePaymentPagesIT extends ShoppingTest {
         form.getByLabel("Reference or email address").fill(numberOf(unnamed));
         form.getByLabel(numberOf(unnamed)).check();
         form.locator("button").click();
-        assertThat(form).containsText("1,000 won too little");
-        form.getByLabel("Record it all the same").check();
+        assertThat(form).containsText("Underpaid by 1,000 won");
+        form.getByLabel("Record anyway").check();
         form.locator("button").click();
-        assertThat(row("Aunt Park")).containsText("chosen by staff");
+        assertThat(row("Aunt Park")).containsText("matched by staff");
         for (var payer : List.of("Card settlement", "Choi Minjun")) {
             row(payer).getByText("Dismiss", new Locator.GetByTextOptions().setExact(true)).click();
             assertThat(page.getByLabel("Recorded or dismissed").first()).containsText(payer);
         }
 
         choose("statement.csv", statement.spreadsheet());
-        button("Find the orders").click();
-        assertThat(page.getByText("no new transfers. 5 transfers were uploaded before"))
+        button("Match orders").click();
+        assertThat(page.getByText("no new transfers. 5 transfers were already uploaded"))
                 .isVisible();
         choose("cut.xml", statement.camt().substring(0, 400));
         assertThat(page.getByText("This statement is incomplete or damaged.")).isVisible();
@@ -455,20 +455,20 @@ class OfflinePaymentPagesIT extends ShoppingTest {
     }
 
     private Locator enterInList(Order order, String amount) {
-        var form = openAction(order, "Record a payment");
+        var form = openAction(order, "Record payment");
         form.getByLabel("Amount received").fill(amount);
         return form;
     }
 
     private Locator enter(String amount) {
-        var form = Console.openAction(page, "Record a payment");
+        var form = Console.openAction(page, "Record payment");
         form.getByLabel("Amount received").fill(amount);
         return form;
     }
 
     private static void confirm(Locator form, String warning) {
         assertThat(form).containsText(warning);
-        form.getByLabel("This amount has really arrived").check();
+        form.getByLabel("I confirm this amount was received").check();
         submit(form);
     }
 
@@ -479,12 +479,12 @@ class OfflinePaymentPagesIT extends ShoppingTest {
 
     private void takeCashAndHandOver(Order order) {
         openAs("CELLAR", "/console/pickup");
-        page.getByLabel("The customer's code").fill(order.read().get("pickupCode").asString());
-        button("Find").click();
-        assertThat(page.getByText("Take 450,000 won from the customer.")).isVisible();
+        page.getByLabel("Pick-up code").fill(order.read().get("pickupCode").asString());
+        button("Search").click();
+        assertThat(page.getByText("Collect 450,000 won from the customer.")).isVisible();
         page.getByLabel("Cash").check();
         page.getByLabel("I have checked the ID").check();
-        button("Record the payment and hand over").click();
+        button("Record payment and hand over").click();
     }
 
     private void assertHandedOverAndPaidOnce(Order order) {

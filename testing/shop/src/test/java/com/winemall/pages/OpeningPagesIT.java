@@ -33,37 +33,37 @@ class OpeningPagesIT extends ConsoleTest {
         assertThat(page.getByText("Only staff can see the wines")).isVisible();
 
         open("/console");
-        assertThat(step("Who sells")).containsText("Still missing: phone number");
-        assertThat(step("Payments")).containsText("Stripe refuses the shop's key");
-        assertThat(step("First wines")).containsText("Done");
-        assertThat(link("Place a trial order")).hasCount(0);
-        assertThat(button("Open the shop")).isDisabled();
+        assertThat(step("Business details")).containsText("Still missing: phone number");
+        assertThat(step("Payments")).containsText("Stripe rejected the API key");
+        assertThat(step("Add wines")).containsText("Done");
+        assertThat(link("Place test order")).hasCount(0);
+        assertThat(button("Open shop")).isDisabled();
 
         isKeyRefused = false;
-        button("Ask the payment provider again").click();
-        assertThat(send(button("Send a test email")).ok()).isTrue();
+        button("Retest payment provider").click();
+        assertThat(send(button("Send test email")).ok()).isTrue();
         assertThat(step("Email")).containsText("was sent to " + merchant.login().email());
         assertThat(step("Payments")).containsText("Done");
 
         gapsOfNewShop = List.of("TRIAL_ORDER");
         page.reload();
         assertThat(step("Country and currency")).containsText("No VAT rate is set");
-        link("Place a trial order").click();
+        link("Place test order").click();
         checkOut();
         assertThat(button("Order and pay")).isVisible();
 
         gapsOfNewShop = List.of();
         trialOrder = Map.of("id", UUID.randomUUID(), "status", "PREPARING", "paymentFailed", false);
-        link("Back to the checklist").click();
-        assertThat(step("A trial order")).containsText("cancel it");
-        button("Open the shop").click();
+        link("Back to checklist").click();
+        assertThat(step("Test order")).containsText("cancel it");
+        button("Open shop").click();
         assertThat(heading("Sales today")).isVisible();
         assertThat(page.getByText("has not opened yet")).hasCount(0);
 
         // From now on, the newest order is a customer's.
         open("/console/opening");
-        assertThat(step("A trial order")).containsText("needs no further trial order");
-        assertThat(link("Follow the order")).hasCount(0);
+        assertThat(step("Test order")).containsText("no further test order is needed");
+        assertThat(link("View order")).hasCount(0);
     }
 
     @Test
@@ -72,7 +72,7 @@ class OpeningPagesIT extends ConsoleTest {
 
         signInWithKoreanAccount(true);
 
-        assertThat(heading("Opening checklist")).isVisible();
+        assertThat(heading("Setup checklist")).isVisible();
         page.waitForCondition(() -> sentChanges().contains("/api/users/me {\"locale\":\"en\"}"));
         eventually().until(() -> languageOfAccount().equals("en"));
     }
@@ -100,7 +100,7 @@ class OpeningPagesIT extends ConsoleTest {
         open("/console");
         page.getByLabel("Email address").fill(merchant.login().email());
         page.getByLabel("Password").fill(merchant.login().password());
-        button("Sign in").click();
+        button("Log in").click();
     }
 
     private String languageOfAccount() {

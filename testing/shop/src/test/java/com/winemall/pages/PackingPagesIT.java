@@ -99,7 +99,7 @@ class PackingPagesIT extends ConsoleTest {
 
         added.pay();
         openAs("CELLAR", "/console/packing/slips");
-        assertThat(button("Print the slip")).isVisible();
+        assertThat(button("Print slip")).isVisible();
         assertThat(slip(added)).containsText(Pattern.compile(numberOf(first) + ".*4.*Merlot 2020"));
         open(benchOf(first));
         assertThat(page.getByText("0 / 4")).isVisible();
@@ -136,13 +136,13 @@ class PackingPagesIT extends ConsoleTest {
         assertThat(page.getByLabel("Parcel 3")).isFocused();
         page.getByLabel("Carrier").fill("CJ");
         button("Ship 2 parcels").click();
-        assertThat(link("Track the parcel")).hasCount(2);
+        assertThat(link("Track parcel")).hasCount(2);
 
         link("Next order").click();
         page.getByLabel("Merlot").check();
         page.getByLabel("Riesling").check();
         button("Mark as ready").click();
-        assertThat(link("That was the last one")).isVisible();
+        assertThat(link("All done")).isVisible();
         assertThat(collected.status()).isEqualTo("READY");
     }
 
@@ -160,7 +160,7 @@ class PackingPagesIT extends ConsoleTest {
         keys.type(page.getByLabel("Carrier"), "CJ");
         keys.enter(page.locator("main button:has-text('Ship')"));
 
-        assertThat(link("Track the parcel")).hasCount(1);
+        assertThat(link("Track parcel")).hasCount(1);
     }
 
     @Test
@@ -174,7 +174,7 @@ class PackingPagesIT extends ConsoleTest {
         cancel(order);
         skipToNextPoll();
 
-        assertThat(page.getByRole(AriaRole.ALERT)).containsText("put its bottles back");
+        assertThat(page.getByRole(AriaRole.ALERT)).containsText("Put its bottles back");
         assertThat(page.getByRole(AriaRole.CHECKBOX)).hasCount(0);
         link("Next order").click();
         assertThat(heading("Pack order " + numberOf(next))).isVisible();
@@ -191,7 +191,9 @@ class PackingPagesIT extends ConsoleTest {
 
         page.goBack();
 
-        assertThat(page.getByText("Order " + numberOf(next) + " was cancelled in the meantime"))
+        assertThat(
+                        page.getByText(
+                                "Order " + numberOf(next) + " has been cancelled and was skipped"))
                 .isVisible();
     }
 
@@ -242,7 +244,7 @@ class PackingPagesIT extends ConsoleTest {
         assertThat(row).containsText("ready for pick-up");
         link("Pick-up").click();
 
-        assertThat(heading("Waiting to be picked up")).isVisible();
+        assertThat(heading("Awaiting pick-up")).isVisible();
         assertThat(row).containsText(Pattern.compile("Kim Seoyeon.*Gwanghwamun"));
     }
 
@@ -267,21 +269,21 @@ class PackingPagesIT extends ConsoleTest {
                                 newTrackingNumber(),
                                 newTrackingNumber());
         openAs("CELLAR", "/console/packing");
-        action(page, "Ship from a file").click();
+        action(page, "Import tracking").click();
         page.getByLabel("File (Excel or CSV)").setInputFiles(csv(file));
-        assertThat(page.getByText("These columns are left out: Note")).isVisible();
+        assertThat(page.getByText("Skipped columns: Note")).isVisible();
         page.locator(".file-import").getByLabel("Tracking number").selectOption("3");
-        assertThat(page.getByText("These columns are left out: trackingNumber")).isVisible();
-        page.getByLabel("Sent with").fill("CJ");
+        assertThat(page.getByText("Skipped columns: trackingNumber")).isVisible();
+        page.getByLabel("Shipped with").fill("CJ");
 
-        button("Ship these orders").click();
+        button("Ship orders and notify").click();
 
-        assertThat(page.getByText("1 order shipped. 2 rows left out")).isVisible();
+        assertThat(page.getByText("1 order shipped. 2 rows skipped")).isVisible();
         assertThat(page.locator("dialog tbody tr"))
                 .containsText(
                         new String[] {
                             numberOf(cancelled) + "This order was cancelled",
-                            "0000 0404There is no such order"
+                            "0000 0404Order not found"
                         });
         assertThat(good.read().get("shipment").toString()).contains("CJ", number);
     }
@@ -302,9 +304,9 @@ class PackingPagesIT extends ConsoleTest {
     void the_customer_reads_the_words_that_staff_wrote_for_a_cancellation() {
         var order = paid(DELIVERY);
         openAs("SUPPORT", "/console/orders/" + order.id());
-        var form = openAction(page, "Cancel the order");
+        var form = openAction(page, "Cancel order");
         form.getByLabel("Reason").fill("fraud?");
-        form.getByLabel("Message to the customer").fill("Please call us.");
+        form.getByLabel("Message to customer").fill("Please call us.");
 
         button("Cancel order").click();
 

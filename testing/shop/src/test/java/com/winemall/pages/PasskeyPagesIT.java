@@ -23,7 +23,7 @@ class PasskeyPagesIT extends ShoppingTest {
         assertThat(page.getByText("No passkey was used")).isVisible();
         page.getByLabel("Email address").fill(member.email());
         page.getByLabel("Password").fill(member.password());
-        button("Sign in").click();
+        button("Log in").click();
 
         page.getByText("Set up a passkey").click();
         page.getByLabel("Device").fill("Laptop");

@@ -126,7 +126,7 @@ window.PortOne = {
                 .expect(200);
         button("Pay 450,000 won").click();
 
-        assertThat(page.getByText("The total has risen")).isVisible();
+        assertThat(page.getByText("The total has increased")).isVisible();
         assertThat(order.status()).isEqualTo("NOTPAYED");
         page.getByLabel("old enough to buy alcohol").check();
         button("Pay 453,000 won").click();
@@ -305,7 +305,7 @@ window.PortOne = {
 
         page.getByText(Pattern.compile("\\d+ payments disputed, \\d+ refunds? failed")).click();
         row(numberOf(cancelled)).getByText("Refunded by another method").first().click();
-        page.locator("dialog[open]").getByLabel("How it was paid").fill("Bank transfer");
+        page.locator("dialog[open]").getByLabel("Refund method").fill("Bank transfer");
         page.keyboard().press("Enter");
         assertThat(
                         page.getByText(
@@ -327,9 +327,9 @@ window.PortOne = {
                         Pattern.compile(
                                 "did not arrive.*"
                                         + deadline
-                                        + ".*Cuvée.*Tracking number.*identified as an adult"));
+                                        + ".*Cuvée.*Tracking number.*verified as an adult"));
         open("/console/packing?q=" + unsent.id());
-        assertThat(page.getByText("Disputed: do not send")).isVisible();
+        assertThat(page.getByText("Disputed: do not ship")).isVisible();
     }
 
     /// @param card a test card of the payment simulator, which decides what becomes of the refund

@@ -42,11 +42,11 @@ class PickupPagesIT extends ShoppingTest {
         var order = unpaidOrder(logIn(), Map.of("fulfilment", elsewhere));
         open(order);
 
-        page.getByText("Get it another way").click();
-        page.getByLabel("Delivery or pick-up").selectOption(STORE);
-        button("Use this choice").click();
+        page.getByText("Change delivery method").click();
+        page.getByLabel("Delivery method").selectOption(STORE);
+        button("Use this method").click();
 
-        assertThat(page.getByLabel("Delivery or pick-up")).isHidden();
+        assertThat(page.getByLabel("Delivery method")).isHidden();
         assertThat(order.read().get("fulfilment")).isEqualTo(json(PICKUP));
     }
 
@@ -55,8 +55,8 @@ class PickupPagesIT extends ShoppingTest {
         var customer = logIn();
         open(addWine(7));
         checkOut();
-        page.getByLabel("Delivery or pick-up")
-                .selectOption(new SelectOption().setLabel("Delivery to an address"));
+        page.getByLabel("Delivery method")
+                .selectOption(new SelectOption().setLabel("Deliver to an address"));
         page.getByLabel("Name", EXACT).fill("Kim Seoyeon");
 
         orderAndPay("250,000 won");
@@ -99,11 +99,11 @@ class PickupPagesIT extends ShoppingTest {
         assertThat(page.getByRole(AriaRole.CELL).getByText("ready for pick-up")).isVisible();
         var code = order.read().get("pickupCode").asString();
         link("Pick-up").click();
-        page.getByLabel("The customer's code").fill(code.equals("999999") ? "000000" : "999999");
-        button("Find").click();
+        page.getByLabel("Pick-up code").fill(code.equals("999999") ? "000000" : "999999");
+        button("Search").click();
         assertThat(page.getByText("No order with this code is ready for pick-up.")).isVisible();
-        page.getByLabel("The customer's code").fill(code);
-        button("Find").click();
+        page.getByLabel("Pick-up code").fill(code);
+        button("Search").click();
         page.getByLabel("I have checked the ID: this is Customer 1, who is of legal age").check();
         button("Mark as picked up").click();
 
@@ -153,16 +153,18 @@ class PickupPagesIT extends ShoppingTest {
         changeDocument("/basket", document -> inCurrency("EUR", document));
 
         open(wine);
-        assertThat(page.getByText("€2,550.00 with delivery. Delivery is free from €4,000.00."))
+        assertThat(
+                        page.getByText(
+                                "€2,550.00 with delivery. Free delivery on orders of €4,000.00 or more."))
                 .isVisible();
         checkOut();
-        assertThat(page.getByText("Delivery costs €50.00")).isVisible();
+        assertThat(page.getByText("below includes €50.00 for delivery")).isVisible();
         assertThat(order("€2,550.00")).isVisible();
 
         giveCoupon(logIn(), 300_000);
         open("/basket");
         assertThat(page.locator("[name=country]")).hasValue("FR");
-        button("One more").click();
+        button("Increase quantity").click();
         assertThat(order("€4,500.00")).isVisible();
     }
 

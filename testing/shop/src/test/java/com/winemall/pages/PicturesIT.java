@@ -131,7 +131,7 @@ class PicturesIT extends ConsoleTest {
 
         openConsole("/console/opening", 920);
 
-        assertThat(page.getByText("Give your shop its name")).isVisible();
+        assertThat(page.getByText("Name your shop")).isVisible();
         save("console-checklist");
     }
 
@@ -218,7 +218,7 @@ class PicturesIT extends ConsoleTest {
 
         openConsole("/console", 742);
 
-        assertThat(page.getByText("System: All is well")).isVisible();
+        assertThat(page.getByText("System: All systems operational")).isVisible();
         save("console-today");
     }
 
@@ -260,8 +260,8 @@ class PicturesIT extends ConsoleTest {
 
         openConsole("/console/events/" + release.id(), 660);
 
-        assertThat(page.getByLabel("Set aside, not paid yet").locator("tbody tr")).hasCount(5);
-        assertThat(page.getByText("No customers have asked for more.")).isVisible();
+        assertThat(page.getByLabel("Reserved, awaiting payment").locator("tbody tr")).hasCount(5);
+        assertThat(page.getByText("No requests yet.")).isVisible();
         assertThat(page.locator(".stats").first()).containsText("Sold");
         assertThat(link("Viña Almaviva 2020")).isVisible();
         save("console-release");

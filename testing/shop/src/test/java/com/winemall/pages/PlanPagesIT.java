@@ -19,14 +19,14 @@ class PlanPagesIT extends ConsoleTest {
         var wine = merchant.addWine(6);
         openAsAdministrator("/console/events");
 
-        link("Plan a release").click();
+        link("Create release").click();
         choose(wine);
         field("Bottles").fill("6");
-        button("Plan release").click();
+        button("Schedule release").click();
         var release = awaitPlannedSale();
-        assertThat(mainAction(page)).hasText("Write an announcement");
-        link("Write an announcement").click();
-        button("Next: see the email").click();
+        assertThat(mainAction(page)).hasText("Create announcement");
+        link("Create announcement").click();
+        button("Next: preview email").click();
         button("Send now").click();
         confirm();
 
@@ -48,16 +48,16 @@ class PlanPagesIT extends ConsoleTest {
         field("Price (KRW)").fill("199000");
         assertThat(preview).containsText("48 bottles");
         assertThat(preview).containsText("199,000 won. One bottle per customer, first come");
-        page.getByText("A draw among existing customers").click();
-        assertThat(preview).containsText("shared out by a draw");
+        page.getByText("Draw for existing customers").click();
+        assertThat(preview).containsText("allocated by draw");
         assertThat(preview).containsText("Only for customers who confirmed");
         var start = atHour(30, 14);
         field("Opens").fill(typed(start));
         assertThat(field("Closes")).hasValue(typed(start.plus(Duration.ofDays(7))));
-        page.getByText("Adjust the safeguards").click();
+        page.getByText("Customise safeguards").click();
         field("Draw before the start").selectOption("PT2M");
         assertThat(page.locator(".presets :checked")).hasCount(0);
-        button("Plan release").click();
+        button("Schedule release").click();
 
         var release = awaitPlannedSale();
         assertThat(release.get("price").asInt()).isEqualTo(199_000);
@@ -83,9 +83,9 @@ class PlanPagesIT extends ConsoleTest {
     void a_wrong_field_that_is_folded_away_is_shown() {
         var release = planRelease(merchant.addWine(60), 60, Map.of());
         openAsAdministrator("/console/events/plan/" + release.id());
-        page.getByText("Early access").click();
-        field("Bottles for them until then").fill("6");
-        page.getByText("Early access").click();
+        page.getByText("Early access for VIP").click();
+        field("Early access quantity").fill("6");
+        page.getByText("Early access for VIP").click();
 
         button("Save").click();
 
@@ -97,11 +97,11 @@ class PlanPagesIT extends ConsoleTest {
     void an_allocation_is_planned_on_a_page_of_its_own() {
         var wine = merchant.addWine(6);
         openAsAdministrator("/console/allocations");
-        link("Plan an allocation").click();
+        link("Create allocation").click();
         choose(wine);
         field("Bottles").fill("6");
 
-        button("Next: the list").click();
+        button("Next: add customers").click();
 
         var allocation = awaitPlannedSale();
         assertThat(

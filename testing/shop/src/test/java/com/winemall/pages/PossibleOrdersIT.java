@@ -219,7 +219,7 @@ class PossibleOrdersIT extends ShoppingTest {
                 NOON);
     }
 
-    /// @param refunds their states
+    /// @param refunds the refund states
     record Possible(Map<String, Object> order, List<String> refunds) {}
 
     /// These tests take minutes, which the shared access token of the merchant may not last.

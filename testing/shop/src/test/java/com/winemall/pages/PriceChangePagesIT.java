@@ -23,25 +23,25 @@ class PriceChangePagesIT extends ConsoleTest {
         var late = add("Gamay", 10_000, 1);
         openTheForm();
         field("Percentage (%)").fill("3.3");
-        button("Show the preview").click();
-        assertThat(heading("Raise by 3.3%")).isVisible();
+        button("Preview prices").click();
+        assertThat(heading("Increase by 3.3%")).isVisible();
         assertThat(row("Merlot")).containsText("40,300 won");
         assertThat(prices(plain, early, late)).containsExactly(39_000L, 20_000L, 10_000L);
 
         setPrice(early, 25_000);
-        button("Apply the new prices").click();
+        button("Apply new prices").click();
         button("Change 3 prices").click();
 
         assertThat(page.locator("main .notice.success"))
-                .hasText("2 prices were changed. 1 wine is left out, and is listed first.");
+                .hasText("2 prices were changed. 1 wine is skipped and listed first.");
         assertThat(row("Syrah")).containsText("after the preview. It now costs 25,000 won.");
         assertThat(prices(plain, early, late)).containsExactly(40_300L, 25_000L, 10_300L);
 
         setPrice(late, 12_000);
         open("/console/price-changes");
-        link("Raise by 3.3%").first().click();
-        button("Undo the change").click();
-        button("Restore the old prices").click();
+        link("Increase by 3.3%").first().click();
+        button("Undo price change").click();
+        button("Restore old prices").click();
 
         assertThat(page.locator("main .notice.success"))
                 .hasText(
@@ -58,9 +58,9 @@ class PriceChangePagesIT extends ConsoleTest {
 
         page.locator("[name=how]").selectOption("lowerAmount");
         field("Amount (KRW)").fill("2050");
-        button("Show the preview").click();
+        button("Preview prices").click();
 
-        assertThat(heading("Lower by 2,050 won a bottle")).isVisible();
+        assertThat(heading("Decrease by 2,050 won per bottle")).isVisible();
         assertThat(row("Merlot")).containsText("107,700 won");
         assertThat(row("Gamay")).containsText("the price would be zero or less");
     }

@@ -95,14 +95,14 @@ class ProviderPagesIT extends ShoppingTest {
         visitKakao("/account", "code=c&state=s");
 
         // The page before has a password field too.
-        assertThat(button("Connect and sign in")).isVisible();
+        assertThat(button("Connect and log in")).isVisible();
         page.getByLabel("Password").fill(member.password());
-        button("Connect and sign in").click();
-        page.getByText("Connected with Kakao").click();
+        button("Connect and log in").click();
+        page.getByText("Connected to Kakao").click();
         page.locator("details[open]").getByLabel("Current password").fill(member.password());
         button("Disconnect").click();
 
-        assertThat(page.getByText("Connected with Kakao")).isHidden();
+        assertThat(page.getByText("Connected to Kakao")).isHidden();
         assertThat(requests.get(1)).contains("/link", member.password());
     }
 
@@ -120,9 +120,9 @@ class ProviderPagesIT extends ShoppingTest {
     void a_customer_who_declines_at_the_provider_finds_the_way_back() {
         visitKakao("/", "error=access_denied&state=s");
 
-        link("Back to sign-in").click();
+        link("Back to login").click();
 
-        assertThat(heading("Sign in")).isVisible();
+        assertThat(heading("Log in")).isVisible();
         assertThat(requests).isEmpty();
     }
 

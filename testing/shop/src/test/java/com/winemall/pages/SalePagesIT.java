@@ -33,21 +33,21 @@ class SalePagesIT extends ConsoleTest {
             throws IOException {
         openAsAdministrator("/console/events/new?wine=" + merchant.addWine(48).id());
         field("Bottles").fill("48");
-        page.getByText("Tell its story").click();
+        page.getByText("Add a story").click();
         field("Story (English)").fill("A <steep> hill.");
         field("Story (Korean)").fill("가파른 언덕.");
-        field("Picture of the story").setInputFiles(picture());
-        assertThat(button("Remove the picture")).isVisible();
-        button("Plan release").click();
+        field("Story image").setInputFiles(picture());
+        assertThat(button("Remove image")).isVisible();
+        button("Schedule release").click();
         var release = awaitPlannedSale();
         var path = "/events/" + release.get("id").asString();
 
-        link("Write an announcement").click();
-        button("Next: see the email").click();
+        link("Create announcement").click();
+        button("Next: preview email").click();
         var mail = page.frameLocator(".mail-preview");
         assertThat(mail.locator("body")).containsText("A <steep> hill.");
         assertThat(mail.locator("body"))
-                .containsText("48 bottles in all, and at most 1 bottle per customer");
+                .containsText("48 bottles in total, limited to 1 bottle per customer");
         assertThat(mail.locator("img").first()).hasJSProperty("naturalWidth", PICTURE_WIDTH);
 
         open(path + "?lang=ko");
@@ -69,13 +69,13 @@ class SalePagesIT extends ConsoleTest {
         var story = release.path() + "/story";
         openAsAdministrator("/console/events/" + release.id());
 
-        openAction(page, "Edit the story").getByLabel("Story (English)").fill("A gentle hill.");
-        button("Save the story").click();
+        openAction(page, "Edit story").getByLabel("Story (English)").fill("A gentle hill.");
+        button("Save story").click();
         assertThat(page.locator(".story")).hasText("A gentle hill.");
         assertThat(merchant.read(story).at("/text/ko").asString()).isEqualTo("A gentle hill.");
 
-        openAction(page, "Edit the story").getByLabel("Story (English)").fill("");
-        button("Save the story").click();
+        openAction(page, "Edit story").getByLabel("Story (English)").fill("");
+        button("Save story").click();
         assertThat(page.locator(".story")).hasCount(0);
         assertThat(merchant.read(story).isEmpty()).isTrue();
     }
@@ -120,7 +120,7 @@ class SalePagesIT extends ConsoleTest {
                 .contains("og:title")
                 .doesNotContain("steep", "언덕");
         assertThat(merchant.read(announcement + "/preview?language=EN").toString())
-                .doesNotContain("steep", "in all");
+                .doesNotContain("steep", "in total");
     }
 
     @Test
@@ -170,7 +170,7 @@ class SalePagesIT extends ConsoleTest {
 
             assertThat(partOf(open)).containsText("Closes on " + written(open.endsAt()));
             assertThat(partOf(planned)).containsText("Opens on " + written(planned.startsAt()));
-            assertThat(partOf(ballot)).containsText("Entries end on " + written(entriesUntil));
+            assertThat(partOf(ballot)).containsText("Entries close on " + written(entriesUntil));
             assertThat(partOf(ended)).hasCount(0);
         }
         assertThat(merchant.read("/api/events?current=true&size=100").findValuesAsString("id"))

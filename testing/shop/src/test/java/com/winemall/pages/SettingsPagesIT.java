@@ -39,14 +39,14 @@ class SettingsPagesIT extends ConsoleTest {
         button(delivery, "Save").click();
         assertThat(delivery.getByRole(AriaRole.ALERT)).containsText("Lee changed these settings");
         assertThat(delivery.getByLabel("Delivery cost")).hasValue("4000");
-        button(delivery, "Discard my changes").click();
+        button(delivery, "Discard changes").click();
         assertThat(delivery.getByLabel("Delivery cost")).hasValue("2500");
-        delivery.getByLabel("Free delivery from").fill("50000");
+        delivery.getByLabel("Free delivery threshold").fill("50000");
         delivery.getByLabel("Countries you deliver to").selectOption("KR");
         save(delivery);
 
         var pickup = section("Pick-up");
-        button(pickup, "Add a store").click();
+        button(pickup, "Add store").click();
         pickup.getByLabel("Name (English)").last().fill("Cellar door");
         pickup.getByLabel("Address (English)").last().fill("1 Vine Road");
         pickup.getByLabel("Opening hours (English)").last().fill("10-18");
@@ -55,7 +55,7 @@ class SettingsPagesIT extends ConsoleTest {
 
         open("/console/settings");
         var region = section("Country and currency");
-        region.getByLabel("Days to return wine").fill("30");
+        region.getByLabel("Return window (days)").fill("30");
         assertThat(region.getByLabel("Currency")).isDisabled();
         save(region);
         assertThat(settings().at("/region/currency").asString()).isEqualTo("KRW");
@@ -64,7 +64,7 @@ class SettingsPagesIT extends ConsoleTest {
         assertThat(page.locator("tbody tr:nth-child(-n+4)"))
                 .containsText(
                         new String[] {
-                            "Days to return wine: 7 → 30",
+                            "Return window (days): 7 → 30",
                             "Cellar door",
                             "all countries → South Korea",
                             "Delivery cost: 0 won → 2,500 won"
@@ -81,7 +81,7 @@ class SettingsPagesIT extends ConsoleTest {
         var region = section("Country and currency");
 
         region.locator("[name=country]").selectOption("FR");
-        assertThat(region.getByLabel("Days to return wine")).hasValue("14");
+        assertThat(region.getByLabel("Return window (days)")).hasValue("14");
         var request = page.waitForRequest("**/api/settings/region", button(region, "Save")::click);
 
         assertThat(request.postData())
@@ -99,17 +99,17 @@ class SettingsPagesIT extends ConsoleTest {
         openAsAdministrator("/console/settings/delivery");
         var delivery = section("Delivery");
 
-        button(delivery, "Add a zone").click();
-        delivery.getByLabel("Name of the zone").fill("World");
+        button(delivery, "Add zone").click();
+        delivery.getByLabel("Zone name").fill("World");
         delivery.getByLabel("Delivery cost").fill("40000");
-        button(delivery, "Add a zone").click();
+        button(delivery, "Add zone").click();
         var islands = delivery.locator("fieldset").nth(1);
-        islands.getByLabel("Name of the zone").fill("Islands");
+        islands.getByLabel("Zone name").fill("Islands");
         islands.getByLabel("Countries").selectOption("KR");
         islands.getByLabel("Postal codes").fill("63, 40200..40240,");
-        islands.getByLabel("Up to this many bottles").fill("6");
+        islands.getByLabel("Maximum bottles").fill("6");
         islands.getByLabel("Delivery cost").fill("6000");
-        button(islands, "Add a price").click();
+        button(islands, "Add rate").click();
         islands.getByLabel("Delivery cost").nth(1).fill("9000");
         save(delivery);
 
@@ -128,7 +128,7 @@ class SettingsPagesIT extends ConsoleTest {
         var home = addZone(delivery, "Home", "");
         home.getByLabel("VAT in this zone").selectOption("EXPORT");
         button(delivery, "Save").click();
-        assertThat(delivery.getByRole(AriaRole.ALERT)).containsText("Zone 1: Check its VAT");
+        assertThat(delivery.getByRole(AriaRole.ALERT)).containsText("Zone 1: Check the VAT");
 
         home.getByLabel("VAT in this zone").selectOption("OWN_RATE");
         home.getByLabel("VAT rate").fill("5.5");
@@ -147,24 +147,24 @@ class SettingsPagesIT extends ConsoleTest {
         openAsAdministrator("/console/settings/delivery");
         var delivery = section("Delivery");
         var jeju = addZone(delivery, "Jeju", "62-63, 40 41");
-        assertThat(jeju).containsText("This zone has the codes that begin with 62 to 63.");
-        assertThat(jeju).containsText("“40 41” is not understood");
+        assertThat(jeju).containsText("This zone covers codes starting with 62 to 63.");
+        assertThat(jeju).containsText("“40 41” is not valid");
 
         var udo = addZone(delivery, "Udo", "63..64");
         assertThat(udo).containsText("This zone overlaps “Jeju”");
         jeju.getByLabel("Postal codes").fill("62-63");
         button(delivery, "Save").click();
         assertThat(delivery.getByRole(AriaRole.ALERT))
-                .containsText("Zone 2: Check its postal codes");
+                .containsText("Zone 2: Check the postal codes");
 
         udo.getByLabel("Postal codes").fill("63365");
-        var tried = delivery.getByLabel("Try a postal code");
+        var tried = delivery.getByLabel("Test a postal code");
         tried.fill("63365");
-        assertThat(delivery).containsText("gets the prices of “Udo”");
+        assertThat(delivery).containsText("Rates for “Udo” apply");
         tried.fill("04524");
-        assertThat(delivery).containsText("This place is in no zone");
+        assertThat(delivery).containsText("This destination is outside your zones");
         tried.fill("045");
-        assertThat(delivery).containsText("not a complete postal code");
+        assertThat(delivery).containsText("Enter a complete postal code");
         save(delivery);
         assertThat(jeju.getByLabel("Postal codes")).hasValue("62..63");
     }
@@ -187,8 +187,8 @@ class SettingsPagesIT extends ConsoleTest {
 
     private Locator addZone(Locator delivery, String name, String postalCodes) {
         var zone = delivery.locator("fieldset").nth(delivery.locator("fieldset").count());
-        button(delivery, "Add a zone").click();
-        zone.getByLabel("Name of the zone").fill(name);
+        button(delivery, "Add zone").click();
+        zone.getByLabel("Zone name").fill(name);
         zone.getByLabel("Countries").selectOption("KR");
         zone.getByLabel("Postal codes").fill(postalCodes);
         zone.getByLabel("Delivery cost").fill("6000");

@@ -53,7 +53,8 @@ class SeveralWinesPagesIT extends ShoppingTest {
         page.reload();
 
         assertThat(page.locator(".offer-bar"))
-                .containsText("2 bottles for 400,000 won The minimum is 3 bottles. Add 1 more.");
+                .containsText(
+                        "2 bottles for 400,000 won The minimum order is 3 bottles. Add 1 more.");
         assertThat(button("Opens at")).isInViewport();
         assertThat(button("Opens at")).isDisabled();
         assertThat(requests).isNotEmpty().noneMatch(url -> url.contains("/api/"));
@@ -78,10 +79,10 @@ class SeveralWinesPagesIT extends ShoppingTest {
         assertThat(wine(3)).containsText("Corked.");
         assertThat(wine(3).locator("input")).hasCount(0);
 
-        page.getByLabel("I take nothing").check();
+        page.getByLabel("Do not order anything").check();
         button("Order these wines").click();
-        assertThat(page.getByText("nothing was ordered")).isInViewport();
-        page.getByLabel("I take what is left").check();
+        assertThat(page.getByText("no order was placed")).isInViewport();
+        page.getByLabel("Order what is available").check();
         button("Order these wines").click();
 
         assertThat(button("Pay 400,000 won")).isVisible();
@@ -90,13 +91,13 @@ class SeveralWinesPagesIT extends ShoppingTest {
         assertThat(unitsIn(entry.get("items")))
                 .containsExactly(units(0, 2), units(1, 2), units(2, 1));
         assertThat(entry.get("acceptsFewer").asBoolean()).isTrue();
-        assertThat(wine(2)).containsText("1st in the queue");
+        assertThat(wine(2)).containsText("1st on the waitlist");
         page.waitForRequest(
                 request -> request.url().endsWith("/wishes/me?productId=" + wines.get(5).id()),
                 () -> page.getByText("Would you like more bottles?").click());
 
         link("View order").first().click();
-        assertThat(page.getByText("has to keep 3 bottles")).isVisible();
+        assertThat(page.getByText("must keep 3 bottles")).isVisible();
         assertThat(page.locator("aside .line button")).hasCount(0);
     }
 
@@ -111,12 +112,12 @@ class SeveralWinesPagesIT extends ShoppingTest {
         open(release);
         choose(1);
 
-        assertThat(page.locator(".offer-bar")).containsText("other customers have yet to pay");
+        assertThat(page.locator(".offer-bar")).containsText("while other orders await payment");
         button("Order these wines").click();
-        assertThat(page.getByText("fewer bottles than the minimum")).isVisible();
+        assertThat(page.getByText("below the minimum for this offer")).isVisible();
 
         held.pay();
-        assertThat(page.locator(".offer-bar")).not().containsText("The minimum is");
+        assertThat(page.locator(".offer-bar")).not().containsText("The minimum order is");
         button("Order these wines").click();
         assertThat(button("Pay 100,000 won")).isVisible();
     }
@@ -125,7 +126,7 @@ class SeveralWinesPagesIT extends ShoppingTest {
     void an_allocation_starts_with_the_whole_share_and_demands_its_minimum() {
         allocate(Map.of());
         open(wines.get(4));
-        link("See your wines").click();
+        link("View your wines").click();
         assertThat(page.getByText("12 bottles for 4,200,000 won")).isVisible();
 
         choose(0, 0, 0, 0, 0);
@@ -155,10 +156,10 @@ class SeveralWinesPagesIT extends ShoppingTest {
 
         choose(2, 1);
         button("Enter the ballot").click();
-        assertThat(heading("You are in the ballot")).isInViewport();
-        button("Change my entry").click();
+        assertThat(heading("You have entered the ballot")).isInViewport();
+        button("Edit entry").click();
         choose(3);
-        button("Save my entry").click();
+        button("Save entry").click();
         assertThat(wine(0)).containsText("You have entered for 3 bottles");
         assertThat(unitsIn(customer.entryIn(ballot).body().get("items")))
                 .containsExactly(units(0, 3), units(1, 1));
@@ -179,9 +180,9 @@ class SeveralWinesPagesIT extends ShoppingTest {
         var ballot = openBallot(Map.of(), 3, 1);
         open(ballot);
         choose(3, 3);
-        page.getByLabel("I take none of that wine").check();
+        page.getByLabel("Skip that wine").check();
         button("Enter the ballot").click();
-        assertThat(heading("You are in the ballot")).isVisible();
+        assertThat(heading("You have entered the ballot")).isVisible();
         var link = shop.awaitLink(customer.login().email(), pageOf(ballot) + "#receipt=");
         var listed = closeList(ballot);
         customer.awaitMails("BALLOT_LISTED");
@@ -190,7 +191,7 @@ class SeveralWinesPagesIT extends ShoppingTest {
 
         assertThat(button("Pay 300,000 won")).isVisible();
         assertThat(wine(0)).containsText("1st in the draw · 3 bottles for you");
-        assertThat(wine(1)).containsText("1st in the draw · no win");
+        assertThat(wine(1)).containsText("1st in the draw · unsuccessful");
 
         customer.orderOf(customer.entryIn(ballot)).pay();
         var outcomes =
@@ -213,11 +214,12 @@ class SeveralWinesPagesIT extends ShoppingTest {
 
         open("/");
         page.navigate(link);
-        assertThat(page.getByLabel("A receipt from our emails")).hasValue(evidence.receipt());
+        assertThat(page.getByLabel("Receipt from your email")).hasValue(evidence.receipt());
         button("Check").click();
         assertThat(page.locator("[role=status] .success"))
                 .containsText("the draw gives you 3. Ordered: 3. Paid: 3.");
-        assertThat(page.getByText("each bottle has gone where the draw")).isVisible();
+        assertThat(page.getByText("every bottle has been allocated according to the draw"))
+                .isVisible();
     }
 
     /// To the browser, a withdrawal through the API looks like a lot that the shop has deleted.
@@ -227,15 +229,16 @@ class SeveralWinesPagesIT extends ShoppingTest {
         open(ballot);
         choose(3);
         button("Enter the ballot").click();
-        assertThat(heading("You are in the ballot")).isVisible();
+        assertThat(heading("You have entered the ballot")).isVisible();
         customer.login().delete(ballot.path() + "/entries/me").expect(204);
         closeList(ballot);
 
         open(ballot);
         button("Check").click();
 
-        assertThat(page.locator(".danger[role=alert]")).containsText("We have no entry of yours");
-        assertThat(page.locator("[role=status] .danger")).containsText("Your lot is missing");
+        assertThat(page.locator(".danger[role=alert]"))
+                .containsText("We have no record of your entry");
+        assertThat(page.locator("[role=status] .danger")).containsText("Your entry is missing");
         assertThat(page.locator(".notice.success")).hasCount(0);
     }
 
@@ -298,7 +301,7 @@ class SeveralWinesPagesIT extends ShoppingTest {
                 open(ballot);
                 choose(3);
                 button("Enter the ballot").click();
-                assertThat(heading("You are in the ballot")).isVisible();
+                assertThat(heading("You have entered the ballot")).isVisible();
             }
 
             shop.advanceClockTo(ballot.startsAt().plusSeconds(120));
@@ -309,7 +312,7 @@ class SeveralWinesPagesIT extends ShoppingTest {
             merchant.afterTest(() -> setBeaconDown(false));
             setBeaconDown(true);
             shop.advanceClockTo(ballot.startsAt().plusSeconds(310));
-            assertThat(heading("The draw is waiting for the beacon")).isVisible();
+            assertThat(heading("Waiting for the public random number")).isVisible();
 
             setBeaconDown(false);
             shop.advanceClock(Duration.ofMinutes(1));
@@ -319,7 +322,7 @@ class SeveralWinesPagesIT extends ShoppingTest {
                                     .anyMatch(it -> it.entryIn(ballot).body().has("orderId")));
             int won = customer.entryIn(ballot).body().has("orderId") ? 0 : 1;
             page = pages.get(1 - won);
-            assertThat(heading("You did not win in the draw")).isVisible();
+            assertThat(heading("You did not win this time")).isVisible();
 
             var winner = entrants.get(won);
             winner.orderOf(winner.entryIn(ballot)).awaitStatus("NOTPAYED").cancel();
@@ -362,9 +365,9 @@ class SeveralWinesPagesIT extends ShoppingTest {
     /// Adds six wines, and returns them as the items of a sale. The first wine costs 100,000 won in
     /// it, and each further one 100,000 more.
     ///
-    /// @param fields of each wine
-    /// @param terms of each item
-    /// @param bottles of the first wines; the others have 60
+    /// @param fields the fields of each wine
+    /// @param terms the terms of each item
+    /// @param bottles the bottle counts of the first wines; the others have 60
     private List<Map<String, ?>> items(
             Map<String, ?> fields, Map<String, ?> terms, int... bottles) {
         wines = Stream.generate(() -> addWine(60, fields)).limit(6).toList();

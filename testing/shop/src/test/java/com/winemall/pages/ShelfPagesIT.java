@@ -64,7 +64,7 @@ class ShelfPagesIT extends ShoppingTest {
 
         var first = page.locator(".product-card").first();
         assertThat(first).containsText(Pattern.compile("Our pick.*(Vogüé|Leflaive)"));
-        assertThat(link("Go to the release")).isInViewport(WHOLLY);
+        assertThat(link("View release")).isInViewport(WHOLLY);
         assertThat(first.locator("img")).isInViewport(WHOLLY);
         assertThat(first.locator(".name")).isInViewport();
         assertThat(page.getByLabel("Available now")).isHidden();

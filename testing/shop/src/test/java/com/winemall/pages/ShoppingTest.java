@@ -69,7 +69,7 @@ abstract class ShoppingTest extends BrowserTest {
         return addWine(bottles, Map.of());
     }
 
-    /// @param more as for [com.winemall.shop.Merchant#addWine(int, Map)]
+    /// @param more additional fields, as for [com.winemall.shop.Merchant#addWine(int, Map)]
     Wine addWine(int bottles, Map<String, ?> more) {
         return merchant.addWine(bottles, with(Map.of("price", 250_000), more));
     }

@@ -71,7 +71,7 @@ class StorefrontIT extends ShoppingTest {
                     "/adult-check",
                     "/no/such/page");
 
-    private static final String ADMITTED = "You came 1st. One bottle is set aside for you";
+    private static final String ADMITTED = "You came 1st. One bottle is reserved for you";
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
     @Test
@@ -111,13 +111,13 @@ class StorefrontIT extends ShoppingTest {
         page.getByLabel("Search").focus();
         page.keyboard().type("clavier");
         press(link(titleOf(wine)), "Enter");
-        press(button("One more"), "Enter");
+        press(button("Increase quantity"), "Enter");
         press(button("Add to basket"), "Enter");
-        assertThat(link("Go to basket")).isFocused();
+        assertThat(link("View basket")).isFocused();
         page.keyboard().press("Enter");
-        press(button("Sign in"), "Enter");
+        press(button("Log in"), "Enter");
 
-        assertThat(heading("Sign in")).isFocused();
+        assertThat(heading("Log in")).isFocused();
         page.getByLabel("Email address").focus();
         page.keyboard().type(customer.login().email());
         page.keyboard().press("Tab");
@@ -130,7 +130,7 @@ class StorefrontIT extends ShoppingTest {
         assertThat(heading("Test payment")).isVisible();
         press(button("Pay"), "Enter");
 
-        assertThat(heading("Paid. We are preparing your order")).isVisible();
+        assertThat(heading("Thank you! Your order is confirmed")).isVisible();
         assertThat(page.getByText("You paid 450,000 won.")).isVisible();
         assertThat(page.getByText("Basket")).isHidden();
     }
@@ -176,7 +176,7 @@ class StorefrontIT extends ShoppingTest {
         page.waitForCondition(() -> !order.status().equals("NOTPAYED"));
         page.reload();
 
-        assertThat(heading("Paid. We are preparing your order")).isVisible();
+        assertThat(heading("Thank you! Your order is confirmed")).isVisible();
         assertThat(page).hasURL(address + pageOf(order));
         assertThat(page.getByText("You paid 450,000 won.")).hasCount(1);
         assertThat(shop.ledger().captured() - captured).isEqualTo(450_000);
@@ -203,9 +203,9 @@ class StorefrontIT extends ShoppingTest {
         page.waitForCondition(() -> attempts.size() == 2);
 
         assertThat(heading("Processing your payment")).isVisible();
-        assertThat(page.getByText("We have lost the connection")).isHidden();
+        assertThat(page.getByText("Connection lost")).isHidden();
         attempts.getLast().resume();
-        assertThat(heading("Paid. We are preparing your order")).isVisible();
+        assertThat(heading("Thank you! Your order is confirmed")).isVisible();
     }
 
     @Test
@@ -214,7 +214,7 @@ class StorefrontIT extends ShoppingTest {
 
         open(pageOf(order) + "?paymentKey=tok_declined");
 
-        assertThat(heading("Your card was declined. Your bottles are still set aside")).isVisible();
+        assertThat(heading("Your card was declined. Your bottles are still reserved")).isVisible();
         assertThat(page.getByText("You have not been charged.")).isVisible();
         assertThat(button("Pay 450,000 won")).isVisible();
     }
@@ -225,7 +225,7 @@ class StorefrontIT extends ShoppingTest {
 
         open(pageOf(order) + "?paymentKey=tok_ok&amount=450000");
 
-        assertThat(heading("Paid. We are preparing your order")).isVisible();
+        assertThat(heading("Thank you! Your order is confirmed")).isVisible();
         assertThat(page).hasURL(address + pageOf(order));
         assertThat(page.getByRole(AriaRole.ALERT)).isHidden();
     }
@@ -238,7 +238,7 @@ class StorefrontIT extends ShoppingTest {
 
         open(order);
 
-        assertThat(page.getByText("The price has risen since you ordered. It was 240,000 won."))
+        assertThat(page.getByText("The price has increased since you ordered. It was 240,000 won."))
                 .isVisible();
     }
 
@@ -251,7 +251,7 @@ class StorefrontIT extends ShoppingTest {
 
         press(button("I need more time"), "Enter");
 
-        assertThat(heading("2 bottles are set aside for you")).isVisible();
+        assertThat(heading("2 bottles are reserved for you")).isVisible();
         assertThat(button("I need more time")).isHidden();
         assertThat(page.getByText("Pay 450,000 won by")).hasCount(1);
     }
@@ -278,7 +278,7 @@ class StorefrontIT extends ShoppingTest {
 
         merchant.receive(wine, 3);
 
-        assertThat(heading("1 bottle is set aside for you")).isVisible();
+        assertThat(heading("1 bottle is reserved for you")).isVisible();
     }
 
     @Test
@@ -321,11 +321,11 @@ class StorefrontIT extends ShoppingTest {
 
         page.locator("#quantity").fill("9");
         page.reload();
-        assertThat(page.getByLabel("I will take fewer")).isChecked();
+        assertThat(page.getByLabel("Accept a smaller quantity")).isChecked();
         advanceClocksTo(start);
         button("Order 3 bottles").click();
 
-        assertThat(heading("You came 1st. 3 bottles are set aside for you")).isVisible();
+        assertThat(heading("You came 1st. 3 bottles are reserved for you")).isVisible();
         assertThat(sent.getLast()).contains("\"acceptsFewer\":true");
     }
 
@@ -342,10 +342,10 @@ class StorefrontIT extends ShoppingTest {
 
         button("Order more").click();
         page.locator("#quantity").fill("3");
-        page.getByLabel("I will take fewer").uncheck();
+        page.getByLabel("Accept a smaller quantity").uncheck();
         button("Order 2 bottles").click();
 
-        assertThat(heading("You came 2nd. 2 bottles are set aside for you")).isVisible();
+        assertThat(heading("You came 2nd. 2 bottles are reserved for you")).isVisible();
         assertThat(sent.getLast()).contains("\"acceptsFewer\":false");
     }
 
@@ -354,11 +354,11 @@ class StorefrontIT extends ShoppingTest {
         var customer = logIn();
         var release = openLottery(60, Map.of());
         open(release);
-        assertThat(page.getByText("per customer, shared out by a draw.")).isVisible();
+        assertThat(page.getByText("per customer, allocated by draw.")).isVisible();
         button("Enter the draw").click();
         assertThat(page.getByText("You have entered for")).isVisible();
 
-        var saved = page.waitForDownload(button("Save the receipt for your lot")::click);
+        var saved = page.waitForDownload(button("Download draw receipt")::click);
         button("Leave the draw").click();
         button("Leave the draw").last().click();
 
@@ -395,15 +395,16 @@ class StorefrontIT extends ShoppingTest {
         page.onRequest(request -> asked.add(request.url()));
         open(release);
         assertThat(page.getByLabel("Receipt")).isEmpty();
-        button("Fill in my receipt").click();
+        button("Use my receipt").click();
         assertThat(page.getByLabel("Receipt")).not().isEmpty();
         assertThat(asked).filteredOn(it -> it.endsWith("/entries/me")).hasSize(1);
 
         button("Check").click();
-        assertThat(page.getByText("Correct. Your lot came 2nd of the 3 in its draw.")).isVisible();
+        assertThat(page.getByText("Verified. Your entry came 2nd of the 3 in its draw."))
+                .isVisible();
 
         var receipt = page.getByLabel("Receipt").inputValue();
-        checkReceipt(signedWith("sub", "a-dropped-customer", receipt), "Your lot is missing");
+        checkReceipt(signedWith("sub", "a-dropped-customer", receipt), "Your entry is missing");
     }
 
     @Test
@@ -421,7 +422,7 @@ class StorefrontIT extends ShoppingTest {
         open(release);
         button("Check").click();
 
-        assertThat(page.getByText("Your lot is in the list. The release ended before the draw."))
+        assertThat(page.getByText("Your entry is in the list. The release ended before the draw."))
                 .isVisible();
     }
 
@@ -432,7 +433,7 @@ class StorefrontIT extends ShoppingTest {
         open(addWine(0));
         page.locator("#quantity").fill("4");
 
-        var order = page.waitForRequest("**/api/orders", button("Join the queue")::click);
+        var order = page.waitForRequest("**/api/orders", button("Join the waitlist")::click);
 
         assertThat(order.postData()).contains("\"quantity\":4", "RESERVE");
     }
@@ -443,10 +444,10 @@ class StorefrontIT extends ShoppingTest {
         giveCoupon(customer, 0);
         open("/coupons");
 
-        button("Give back").click();
-        button("Give back").last().click();
+        button("Return coupon").click();
+        button("Return coupon").last().click();
 
-        assertThat(button("Get this coupon")).isVisible();
+        assertThat(button("Claim coupon")).isVisible();
         assertThat(customer.login().get("/api/coupons").body().get("content")).isEmpty();
     }
 
@@ -481,7 +482,7 @@ class StorefrontIT extends ShoppingTest {
         assertThat(page.locator(".stock b")).hasText("59");
         button("Order one bottle").click();
 
-        assertThat(heading("You came 2nd. One bottle is set aside for you")).isVisible();
+        assertThat(heading("You came 2nd. One bottle is reserved for you")).isVisible();
         assertThat(requests)
                 .noneMatch(url -> url.contains("/api/") && !url.contains("/api/addresses"));
     }
@@ -513,7 +514,7 @@ class StorefrontIT extends ShoppingTest {
         page.unroute("**" + release.path());
         button("Order one bottle").click();
 
-        assertThat(heading("You came 2nd. One bottle is set aside for you")).isVisible();
+        assertThat(heading("You came 2nd. One bottle is reserved for you")).isVisible();
         assertThat(Duration.between(polls.get(0), polls.get(1)))
                 .isGreaterThan(Duration.ofSeconds(3));
     }
@@ -525,7 +526,7 @@ class StorefrontIT extends ShoppingTest {
 
         open(release);
 
-        assertThat(heading("This release has been called off")).isVisible();
+        assertThat(heading("This release has been cancelled")).isVisible();
         assertThat(page.getByText("Corked.")).isVisible();
     }
 
@@ -542,7 +543,7 @@ class StorefrontIT extends ShoppingTest {
         page.getByLabel("Extra bottles").fill("3");
         button("Send request").click();
 
-        assertThat(page.getByText("You have asked for 3 more.")).isVisible();
+        assertThat(page.getByText("You have requested 3 more.")).isVisible();
         assertThat(
                         customer.login()
                                 .get(release.path() + "/wishes/me")
@@ -584,11 +585,11 @@ class StorefrontIT extends ShoppingTest {
 
         button("Order one bottle").click();
 
-        assertThat(heading("It is very busy")).isVisible();
+        assertThat(heading("Demand is high")).isVisible();
         assertThat(page.locator(".status-panel .number"))
                 .hasText(Pattern.compile("\\d+(st|nd|rd|th)"));
         advanceClocks(Duration.ofSeconds(crowd.size() + 1));
-        assertThat(heading("One bottle is set aside for you")).isVisible();
+        assertThat(heading("One bottle is reserved for you")).isVisible();
     }
 
     @Test
@@ -597,7 +598,7 @@ class StorefrontIT extends ShoppingTest {
         var ahead = shop.newShopper();
         var release = soldOutRelease(List.of(ahead));
         openAndConnect(pageOf(release));
-        button("Join the queue in 2nd place").click();
+        button("Join the waitlist in 2nd place").click();
         assertThat(position()).hasText("2nd");
 
         ahead.login().delete(release.path() + "/entries/me").expect(204);
@@ -612,7 +613,7 @@ class StorefrontIT extends ShoppingTest {
         var release = soldOutRelease(List.of(ahead));
 
         open(release);
-        button("Join the queue in 2nd place").click();
+        button("Join the waitlist in 2nd place").click();
         assertThat(position()).hasText("2nd");
         page.context().setOffline(true);
         ahead.login().delete(release.path() + "/entries/me").expect(204);
@@ -627,15 +628,15 @@ class StorefrontIT extends ShoppingTest {
         var customer = logIn();
         var release = soldOutRelease(List.of());
         open(release);
-        button("Join the queue in 1st place").click();
+        button("Join the waitlist in 1st place").click();
 
-        button("Leave the queue").click();
-        button("Stay in the queue").click();
+        button("Leave waitlist").click();
+        button("Keep my place").click();
         assertThat(position()).hasText("1st");
-        button("Leave the queue").click();
-        button("Leave the queue").last().click();
+        button("Leave waitlist").click();
+        button("Leave waitlist").last().click();
 
-        assertThat(button("Join the queue in 1st place")).isVisible();
+        assertThat(button("Join the waitlist in 1st place")).isVisible();
         customer.entryIn(release).expect(404);
     }
 
@@ -647,7 +648,7 @@ class StorefrontIT extends ShoppingTest {
         button("Add to basket").click();
         var minors = page.getByText("If you are legally a minor");
         assertThat(minors).isHidden();
-        link("Go to basket").click();
+        link("View basket").click();
         assertThat(minors).isVisible();
 
         page.getByLabel("Coupon code").fill("AAAA-AAAA-AAAA-AAAA");
@@ -657,8 +658,8 @@ class StorefrontIT extends ShoppingTest {
                 .fill(code.toLowerCase(Locale.ROOT).replaceFirst("-", " ").replaceFirst("-", ""));
         button("Apply").click();
         assertThat(page.getByText("for orders of 300,000 won or more")).isVisible();
-        button("One more").click();
-        assertThat(page.getByText("The coupon has been applied.")).isVisible();
+        button("Increase quantity").click();
+        assertThat(page.getByText("Coupon applied.")).isVisible();
         orderAndPay("450,000 won");
 
         assertThat(leavePayment(customer).total()).isEqualTo(450_000);
@@ -672,13 +673,13 @@ class StorefrontIT extends ShoppingTest {
         var first = shop.newShopper();
         eventually().until(() -> first.claim(campaign).body().has("couponCode"));
         open("/coupons");
-        button("Join the queue in 1st place").click();
-        assertThat(page.getByText("1st in the queue")).isVisible();
+        button("Join the waitlist in 1st place").click();
+        assertThat(page.getByText("1st on the waitlist")).isVisible();
 
-        button("Leave the queue").click();
-        button("Leave the queue").last().click();
+        button("Leave waitlist").click();
+        button("Leave waitlist").last().click();
 
-        assertThat(button("Join the queue in 1st place")).isVisible();
+        assertThat(button("Join the waitlist in 1st place")).isVisible();
         customer.login().get("/api/coupon-campaigns/" + campaign + "/claims/me").expect(404);
     }
 
@@ -696,11 +697,11 @@ class StorefrontIT extends ShoppingTest {
         var receipt = receipts.getLast();
         open(release);
 
-        checkReceipt(receipt, "Correct. You came 3rd, and no one jumped the queue.");
+        checkReceipt(receipt, "Verified. You came 3rd, and no one jumped the queue.");
 
         checkReceipt(signedWith("number", 2, receipt), "Your place in the list does not match");
 
-        checkReceipt(receipt, "Correct.");
+        checkReceipt(receipt, "Verified.");
         checkReceipt(signedWith("units", 2, receipt), "Your place in the list does not match");
 
         page.evaluate(
@@ -756,12 +757,12 @@ class StorefrontIT extends ShoppingTest {
                 .expect(200);
         open("/login");
         fillInLogin(member);
-        button("Sign in").click();
+        button("Log in").click();
 
         // Each code works once, and the shop also accepts the next one.
         page.getByLabel("Code", new Page.GetByLabelOptions().setExact(true))
                 .fill(codeOf(secret, shop.now().plusSeconds(30)));
-        button("Sign in").click();
+        button("Log in").click();
 
         page.waitForURL(address + "/");
     }
@@ -792,7 +793,7 @@ class StorefrontIT extends ShoppingTest {
         open("/login?then=/.//evil.test");
         fillInLogin(shop.newShopper().login());
 
-        button("Sign in").click();
+        button("Log in").click();
 
         assertThat(heading("Page not found")).isVisible();
         assertThat(page).hasURL(address + "//evil.test");
@@ -837,9 +838,9 @@ class StorefrontIT extends ShoppingTest {
 
         open(wine);
 
-        assertThat(page.getByText("This wine is not for sale at the moment.")).isVisible();
+        assertThat(page.getByText("This wine is currently unavailable.")).isVisible();
         assertThat(button("Add to basket")).isHidden();
-        assertThat(button("Join the queue")).isHidden();
+        assertThat(button("Join the waitlist")).isHidden();
     }
 
     @Test
@@ -849,12 +850,12 @@ class StorefrontIT extends ShoppingTest {
         assertThat(page.locator("#wines")).isVisible();
         page.context().setOffline(true);
         link(title).click();
-        assertThat(heading("The shop is unavailable right now")).isVisible();
+        assertThat(heading("The shop is temporarily unavailable")).isVisible();
 
         page.context().setOffline(false);
 
         assertThat(heading(title)).isVisible();
-        assertThat(page.getByText("We have lost the connection to the shop.")).isHidden();
+        assertThat(page.getByText("Connection lost.")).isHidden();
     }
 
     @Test
@@ -863,11 +864,11 @@ class StorefrontIT extends ShoppingTest {
         assertThat(page.locator("#wines")).isVisible();
 
         page.context().setOffline(true);
-        link("Sign in").click();
-        assertThat(heading("The shop is unavailable right now")).isVisible();
+        link("Log in").click();
+        assertThat(heading("The shop is temporarily unavailable")).isVisible();
         page.context().setOffline(false);
 
-        assertThat(heading("Sign in")).isVisible();
+        assertThat(heading("Log in")).isVisible();
     }
 
     @Test

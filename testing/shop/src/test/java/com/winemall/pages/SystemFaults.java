@@ -130,11 +130,11 @@ final class SystemFaults {
                                 """
                                 {"unavailable": [], "repairs": [
                                   {"service": "order-orchestrator", "name": "REFUND_LATER_BUYER", "version": "0123456789abcdef",
-                                   "title": {"en": "Keep the order, and refund the later buyer"},
-                                   "steps": [{"text": {"en": "The later order is refunded, and its customer is told."}, "amount": 450000}]},
+                                   "title": {"en": "Keep the order and refund the later buyer"},
+                                   "steps": [{"text": {"en": "The later order is refunded, and the customer is notified."}, "amount": 450000}]},
                                   {"service": "order-orchestrator", "name": "END_ORDER", "version": "fedcba9876543210",
-                                   "title": {"en": "End the order, and return its money"},
-                                   "steps": [{"text": {"en": "The order is cancelled, and its customer is told."}}]}]}
+                                   "title": {"en": "Cancel and refund the order"},
+                                   "steps": [{"text": {"en": "The order is cancelled and the customer is notified."}}]}]}
                                 """);
         var difference =
                 Map.of(

@@ -46,14 +46,14 @@ class VatPagesIT extends ConsoleTest {
                 .hasText(new String[] {"25%", "160,000", "40,000", "200,000"});
         assertThat(cells("By country and rate", "Norway"))
                 .hasText(new String[] {"Export", "100,000", "0", "100,000"});
-        assertThat(cells("Litres sent to each country", "Denmark"))
+        assertThat(cells("Litres shipped by country", "Denmark"))
                 .hasText(new String[] {"6", "9", "0"});
-        assertThat(page.waitForDownload(button("Download as Excel")::click).suggestedFilename())
+        assertThat(page.waitForDownload(button("Export to Excel")::click).suggestedFilename())
                 .startsWith("vat-");
         button("Last quarter").click();
-        assertThat(page.getByLabel("First day"))
+        assertThat(page.getByLabel("Start date"))
                 .hasValue(Pattern.compile("\\d{4}-(01|04|07|10)-01"));
-        assertThat(page.getByText("nor declares excise duty")).isVisible();
+        assertThat(page.getByText("or declare excise duty")).isVisible();
         assertThat(cells("By country and rate", "Denmark")).hasCount(0);
         shop.assertAuditHolds();
     }
@@ -70,7 +70,7 @@ class VatPagesIT extends ConsoleTest {
         customer.login().put(order.path() + "/fulfilment", to("NO")).expect(200);
         page.reload();
 
-        assertThat(page.getByText("This is an export")).isVisible();
+        assertThat(page.getByText("Export prices exclude VAT")).isVisible();
         assertThat(page.locator(".sum")).not().containsText("VAT");
         var place = Map.of("country", "NO", "postalCode", "1010", "orderId", order.id());
         assertThat(customer.login().post("/api/addresses/quotes", place).body().has("export"))

@@ -44,12 +44,12 @@ class WebhookPagesIT extends ConsoleTest {
     void an_administrator_adds_a_webhook_and_sends_a_message_again_and_a_test() {
         var name = unique("Books");
         openAsAdministrator("/console/integrations");
-        var form = openAction(page, "Add a webhook");
-        form.getByLabel("Program").fill(name);
-        form.getByLabel("Web address")
+        var form = openAction(page, "Create webhook");
+        form.getByLabel("Integration").fill(name);
+        form.getByLabel("Endpoint URL")
                 .fill("http://127.0.0.1:" + busyProgram.getAddress().getPort());
         form.getByLabel("Stock").uncheck();
-        button("Add the webhook").click();
+        button("Save webhook").click();
         assertThat(page.getByLabel("Signing secret")).hasValue(Pattern.compile("^whsec_.+"));
         var path = link(name).getAttribute("href").replace("/console/", "/api/");
         merchant.afterTest(() -> merchant.login().delete(path).expect(204));
@@ -61,14 +61,14 @@ class WebhookPagesIT extends ConsoleTest {
         eventually()
                 .until(() -> merchant.read(path + "/deliveries").findValue("httpStatus") != null);
         link(name).click();
-        var refused = row("The program is busy or down (503)").first();
-        button(refused, "Send again").click();
+        var refused = row("Endpoint busy or unavailable (503)").first();
+        button(refused, "Resend").click();
         assertThat(page.waitForResponse("**/resend", button("Send now")::click).ok()).isTrue();
-        assertThat(page.locator("td .badge").last()).hasText("Waiting");
+        assertThat(page.locator("td .badge").last()).hasText("Pending");
 
-        openAction(page, "Send a test");
+        openAction(page, "Send test");
         button("Send now").click();
-        assertThat(page.locator(".notice.success")).containsText("Sending has begun");
+        assertThat(page.locator(".notice.success")).containsText("Sending started");
     }
 
     @Test
@@ -99,9 +99,10 @@ class WebhookPagesIT extends ConsoleTest {
                                                 .findValuesAsString("subject"))
                                 .anyMatch(it -> it.contains(name)));
         openAsAdministrator("/console");
-        var line = link(name + ": the program has turned its webhook off");
+        var line = link(name + ": webhook disabled by the integration");
         assertThat(line).isVisible();
         line.click();
-        assertThat(openAction(page, "Replace the secret")).containsText("stops working at once");
+        assertThat(openAction(page, "Rotate secret"))
+                .containsText("revokes the oldest secret immediately");
     }
 }

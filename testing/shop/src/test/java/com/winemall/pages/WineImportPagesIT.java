@@ -80,17 +80,17 @@ class WineImportPagesIT extends ConsoleTest {
                 ,%2$s,포도주,2020,Red,France,30000,13
                 """
                         .formatted(sku, producer));
-        page.getByLabel("Multiply the file's prices by").fill("1.3");
+        page.getByLabel("Price multiplier").fill("1.3");
         confirmColumnsAndPrices();
 
-        assertThat(page.getByText("Would add 3 and change 1.")).isVisible();
+        assertThat(page.getByText("3 to add, 1 to update,")).isVisible();
         assertThat(page.getByText("Price: 45,000 won → 65,000 won")).isVisible();
         assertThat(page.getByText("“96.00” cannot be used")).isVisible();
         assertThat(imported()).hasSize(1);
         progress.putAll(
                 Map.of("status", "RUNNING", "created", 199, "changed", 1, "waiting", 1_000));
         button("Import 4 wines").click();
-        assertThat(page.getByLabel("Progress of the import")).hasAttribute("value", "200");
+        assertThat(page.getByLabel("Import progress")).hasAttribute("value", "200");
         eventually().until(() -> merchant.read(JOBS).get(0).has("endedAt"));
         assertThat(merchant.read(known.path()).get("price").asInt()).isEqualTo(65_000);
         assertThat(
@@ -116,9 +116,9 @@ class WineImportPagesIT extends ConsoleTest {
                                             .put("waiting", 1_000));
                     route.resume();
                 });
-        button("Stop the import").click();
-        assertThat(page.getByText("The import was stopped with 1,000 rows to go.")).isVisible();
-        assertThat(page.getByText("with the number " + sku + "-2020")).isVisible();
+        button("Stop import").click();
+        assertThat(page.getByText("The import was stopped with 1,000 rows remaining.")).isVisible();
+        assertThat(page.getByText("with SKU " + sku + "-2020")).isVisible();
     }
 
     @Test
@@ -133,9 +133,9 @@ class WineImportPagesIT extends ConsoleTest {
                 """
                         .formatted(producer, unique("Shelf")));
         confirmColumnsAndPrices();
-        assertThat(page.getByText("2 questions are open.")).isVisible();
+        assertThat(page.getByText("2 questions are unanswered.")).isVisible();
         assertThat(page.getByText("750 ml to 1.5 L").first()).isVisible();
-        assertThat(page.getByLabel("Which mark").locator(":checked"))
+        assertThat(page.getByLabel("Which decimal separator").locator(":checked"))
                 .hasText("Comma: 59,000 won to 650,000 won");
         List<Route> held = new ArrayList<>();
         page.route("**/imports/preview?*", held::add, new Page.RouteOptions().setTimes(1));
@@ -146,8 +146,8 @@ class WineImportPagesIT extends ConsoleTest {
         assertThat(page.locator("button:text-matches('^Import ')")).isDisabled();
         held.getFirst().resume();
 
-        assertThat(page.getByText("No question is open.")).isVisible();
-        page.getByLabel("New wines arrive").selectOption("Published and on sale");
+        assertThat(page.getByText("No questions left.")).isVisible();
+        page.getByLabel("Status for new wines").selectOption("Published and on sale");
         startImport("Import 3 wines");
         assertThat(
                         imported().stream()
@@ -179,7 +179,7 @@ class WineImportPagesIT extends ConsoleTest {
         button(latest, "Publish 2 wines").click();
         assertThat(latest).containsText("Publishing: 0 of 2");
         progress.clear();
-        button(latest, "Undo the import").click();
+        button(latest, "Undo import").click();
         var ordered = new Wine(imported().getFirst().get("id").asString());
         shop.newShopper().order(ordered, 1).awaitStatus("NOTPAYED");
         progress.putAll(Map.of("status", "UNDOING", "undone", 0, "kept", 0));
@@ -198,12 +198,12 @@ class WineImportPagesIT extends ConsoleTest {
     void an_undone_import_names_the_field_that_was_edited_since() {
         var wine = merchant.addWine(1);
         chooseFile("id,price,description\n%s,3900,Plums\n".formatted(wine.id()));
-        button("Confirm the columns").click();
+        button("Confirm columns").click();
         startImport("Import 1 wine");
         merchant.login().patch(wine.path(), Map.of("description", "Cherries")).expect(200);
         var latest = page.locator(".import-job").first();
 
-        button(latest, "Undo the import").click();
+        button(latest, "Undo import").click();
         dialog().locator(".danger").click();
 
         assertThat(latest).containsText("Not undone: Description.");
@@ -229,12 +229,12 @@ class WineImportPagesIT extends ConsoleTest {
                 "id,Images\n%1$s,\"%2$s/label.png, %2$s/back-label.png\"\n"
                         .formatted(wine.id(), "http://127.0.0.1:" + host.getAddress().getPort()));
         page.getByLabel("Which column has your selling price?").selectOption("none");
-        button("Confirm the columns").click();
-        startImport("Import the photos");
+        button("Confirm columns").click();
+        startImport("Import photos");
         var latest = page.locator(".import-job").first();
 
         assertThat(latest).containsText("1 photo was downloaded. 1 photo could not be downloaded.");
-        assertThat(latest).containsText("The server answered with status 404");
+        assertThat(latest).containsText("The server returned status 404");
         assertThat(link(titleOf(wine))).isVisible();
         assertThat(merchant.read(wine.path()).get("photos")).hasSize(1);
         assertThat(Accessibility.faults(page, address, List.of(PAGE), "en", ColorScheme.LIGHT))
@@ -255,29 +255,29 @@ class WineImportPagesIT extends ConsoleTest {
         page.getByLabel("A: Lot", EXACT_LABEL).selectOption("SKU");
         page.getByLabel("C: House", EXACT_LABEL).selectOption("Producer");
         page.getByLabel("Which column has your selling price?").selectOption("5");
-        button("Confirm the columns").click();
-        var leaveOut = page.getByLabel("Leave out these 2 columns: Old offer price, Shelf");
+        button("Confirm columns").click();
+        var leaveOut = page.getByLabel("Skip these 2 columns: Old offer price, Shelf");
         assertThat(leaveOut).isFocused();
         leaveOut.check();
-        button("Confirm the columns").click();
+        button("Confirm columns").click();
 
         page.getByLabel("What is each price for?").selectOption("ALWAYS_CASE");
-        page.getByLabel("How many bottles").selectOption("6");
+        page.getByLabel("default case size").selectOption("6");
         assertThat(button("Import 2 wines")).isHidden();
         page.getByLabel("Do the prices include VAT?").selectOption("INCLUDED");
-        assertThat(page.getByText("2 rows lack something")).isVisible();
+        assertThat(page.getByText("2 rows are incomplete")).isVisible();
         startImport("Import 2 wines");
         assertThat(imported()).isEmpty();
 
-        page.getByLabel("Search the drafts").fill(producer);
+        page.getByLabel("Search drafts").fill(producer);
         button("Select all (2)").click();
         button("Complete 2 drafts").click();
         dialog().getByLabel("Type").selectOption("White");
         dialog().getByLabel("Country").fill("France");
-        dialog().getByLabel("Publish the wines").check();
+        dialog().getByLabel("Publish completed wines").check();
         dialog().locator(".primary").click();
 
-        assertThat(page.getByText("2 drafts have become wines.")).isVisible();
+        assertThat(page.getByText("2 drafts completed.")).isVisible();
         assertThat(
                         imported().stream()
                                 .map(it ->
@@ -287,22 +287,23 @@ class WineImportPagesIT extends ConsoleTest {
                 .containsExactlyInAnyOrder(
                         List.of("WHITE", "6", "120000", "true"),
                         List.of("WHITE", "6", "150000", "true"));
-        page.getByLabel("Import a list of wines").setInputFiles(csv(file));
-        button("Confirm the columns").click();
-        assertThat(page.getByText("The shop already has all the wines in this file.")).isVisible();
+        page.getByLabel("Upload wine list").setInputFiles(csv(file));
+        button("Confirm columns").click();
+        assertThat(page.getByText("All wines in this file are already in your catalogue."))
+                .isVisible();
     }
 
     /// Accepts the proposed columns, and says that the prices are those of what each row names.
     private void confirmColumnsAndPrices() {
-        button("Confirm the columns").click();
+        button("Confirm columns").click();
         page.getByLabel("What is each price for?").selectOption("CASE");
         page.getByLabel("Do the prices include VAT?").selectOption("INCLUDED");
-        page.getByText("Would add").waitFor();
+        page.getByText("to add,").waitFor();
     }
 
     private void chooseFile(String text) {
         openAsAdministrator(PAGE);
-        page.getByLabel("Import a list of wines").setInputFiles(csv(text));
+        page.getByLabel("Upload wine list").setInputFiles(csv(text));
     }
 
     /// Returns when the import has ended.

@@ -102,7 +102,7 @@ public final class Merchant {
 
     /// Like [#planSale(Wine, int, Instant, Map)], for a sale of several wines.
     ///
-    /// @param items each with at least the fields of [Wine#line]
+    /// @param items the items, each with at least the fields of [Wine#line]
     public Sale planSale(List<? extends Map<String, ?>> items, Instant start, Map<String, ?> more) {
         return plan(start, with(Map.of("items", items), more));
     }
@@ -164,7 +164,7 @@ public final class Merchant {
 
     /// Starts a campaign that lasts an hour, and returns its id.
     ///
-    /// @param discount of each coupon, in minor units
+    /// @param discount the discount per coupon, in minor units
     /// @param more further fields of `POST /api/coupon-campaigns`
     public String startCampaign(int coupons, long discount, Map<String, ?> more) {
         var usual =

@@ -125,7 +125,7 @@ public final class Shop implements AutoCloseable {
         return new Ledger(programs.address("payments")).totals();
     }
 
-    /// @param name `mailbox`, `factory`, `payments` or `beacon`
+    /// @param name the simulator: `mailbox`, `factory`, `payments` or `beacon`
     public MallClient simulator(String name) {
         return new MallClient(programs.address(name));
     }

@@ -2,8 +2,8 @@ package com.winemall.shop;
 
 /// The bottles of a wine that are in the cellar.
 ///
-/// @param available for sale from the shelf
-/// @param held set aside for unpaid orders and for sales
+/// @param available the bottles available in the catalogue
+/// @param held the bottles reserved for unpaid orders and sales
 public record Stock(int available, int held) {
 
     public static Stock available(int bottles) {

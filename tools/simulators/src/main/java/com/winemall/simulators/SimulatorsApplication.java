@@ -44,7 +44,7 @@ public final class SimulatorsApplication {
         }
     }
 
-    /// @param name `mailbox`, `factory`, `beacon` or `payments`
+    /// @param name the simulator: `mailbox`, `factory`, `beacon` or `payments`
     public static SpringApplicationBuilder simulator(String name) {
         return new SpringApplicationBuilder(Objects.requireNonNull(SIMULATORS.get(name), name))
                 .profiles(name)

@@ -28,7 +28,7 @@ public final class TestSimulator implements AutoCloseable {
 
     private final ConfigurableApplicationContext context;
 
-    /// @param body null if the response is not JSON
+    /// @param body the parsed body; null if the response is not JSON
     public record Reply(HttpResponse<String> http, int status, JsonNode body) {
 
         public String code() {
@@ -49,7 +49,7 @@ public final class TestSimulator implements AutoCloseable {
                 SimulatorsApplication.simulator(name).run(arguments(name, data, settings)));
     }
 
-    /// @param delays replaces the real delays
+    /// @param delays the test double for the real delays
     public static TestSimulator start(String name, Path data, Delays delays, String... settings) {
         return new TestSimulator(
                 SimulatorsApplication.simulator(name)

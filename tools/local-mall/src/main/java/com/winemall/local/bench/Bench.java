@@ -118,9 +118,8 @@ public final class Bench {
         long taken = ledger.totals().captured() - before;
         out.printf("    pay to PREPARING   %s%n", purchases.latencies());
         out.printf(
-                "    money taken        %,d won%s%n",
-                taken,
-                taken == expected ? "" : ", and NOT the %,d of what is paid".formatted(expected));
+                "    amount captured    %,d won%s%n",
+                taken, taken == expected ? "" : ", but paid orders total %,d".formatted(expected));
         tellWrong(client);
         return allRight && taken == expected;
     }
@@ -128,7 +127,7 @@ public final class Bench {
     private void tellWrong(OrderClient client) {
         client.wrongAnswers()
                 .forEach((answer, times) ->
-                        out.printf("    wrong              %s, %d times%n", answer, times));
+                        out.printf("    errors             %s, %d times%n", answer, times));
         out.flush();
     }
 
@@ -138,7 +137,7 @@ public final class Bench {
                 CUSTOMERS,
                 PRODUCTS,
                 load.clients(),
-                load.perSecond() == 0 ? "" : ", " + load.perSecond() + " orders a second",
+                load.perSecond() == 0 ? "" : ", " + load.perSecond() + " orders per second",
                 warmup);
         out.flush();
         return Customers.make(CUSTOMERS, admin);
@@ -160,7 +159,7 @@ public final class Bench {
     private void measureCold(IntPredicate call) {
         var result = load.run(COLD_ORDERS, call);
         out.printf(
-                "  the first %d orders: %.0f a second, p99 %.0f ms%n",
+                "  the first %d orders: %.0f per second, p99 %.0f ms%n",
                 COLD_ORDERS, result.perSecond(), result.millisAt(99));
         out.flush();
     }

@@ -11,7 +11,7 @@ import java.util.Set;
 
 /// CPU time and memory of all parts at one moment.
 ///
-/// @param parts by name; services that share a process are one entry
+/// @param parts the cost per process name; services that share a process are one entry
 /// @param generator CPU time of this process, which generates the load
 record Costs(Map<String, ProcessCost> parts, Duration generator) {
 

@@ -99,25 +99,25 @@ public final class CrowdBench {
 
     /// Prints what the pages have seen.
     ///
-    /// @param measuresMemory collects the services' garbage before the pages come and before they
-    ///   click
+    /// @param measuresMemory whether to force a GC in the services before the pages connect and
+    ///   before they click
     /// @return whether every page was open at the start and got its answer, and exactly the units
     ///   were won
     public boolean run(Plan plan, boolean measuresMemory) {
         var sale = plan.sale();
         int pages = plan.customers().size();
         print(
-                "%d pages wait for %d units at %s%s, from %s on",
+                "%d pages waiting for %d units at %s%s, opening at %s",
                 pages, sale.units(), shop(), sale.page(), sale.start());
         print(
-                "  they arrive within %d s; %d %% refresh their login, and %d %% type a password",
+                "  arrivals over %d s; %d %% refresh their token, and %d %% log in with a password",
                 plan.visitors().lead().minusMillis(FIRST_ARRIVAL + ALL_WAIT).toSeconds(),
                 plan.visitors().refreshPercent(),
                 plan.visitors().passwordPercent());
         long heapBefore = measuresMemory ? liveHeap() : 0;
         int real = RealPages.installed().isPresent() ? REAL_PAGES : 0;
         if (real == 0) {
-            print("  No page runs in a real browser: install Chromium or Chrome.");
+            print("  Skipping real browser pages: install Chromium or Chrome.");
         }
         var beforeArrivals = Costs.now(parts);
         Costs beforeCheckouts;
@@ -130,16 +130,16 @@ public final class CrowdBench {
                 threads.execute(() -> visit(plan, number, assets));
             }
             measureWaiting(sale);
-            printCpu("CPU for an arrival", beforeArrivals, results.loads.count());
+            printCpu("CPU per arrival", beforeArrivals, results.loads.count());
             if (measuresMemory) {
-                print("  memory of an open page   %d kB", (liveHeap() - heapBefore) / pages / 1000);
+                print("  memory per open page     %d kB", (liveHeap() - heapBefore) / pages / 1000);
             }
             awaitTime(sale.start().plusMillis(THINKING_MIN + REACTION_MAX));
             beforeCheckouts = Costs.now(parts);
-            print("  answered so far          %s", results.answers);
+            print("  responses so far         %s", results.answers);
         }
         if (sale.isRelease()) {
-            printCpu("CPU for a payment", beforeCheckouts, results.payments.count());
+            printCpu("CPU per payment", beforeCheckouts, results.payments.count());
         }
         return report(sale, pages);
     }
@@ -212,7 +212,7 @@ public final class CrowdBench {
                     won += win.get() ? 1 : 0;
                 }
                 print(
-                        "  in Chromium              %d pages showed their answer, %d of them a win",
+                        "  in Chromium              %d pages showed a result, %d of them a win",
                         wins.size(), won);
             } finally {
                 MallHome.deleteRecursively(profile);
@@ -233,7 +233,7 @@ public final class CrowdBench {
         var after = Costs.now(parts);
         double millis = now() - began;
         print(
-                "  cores while all wait     %.2f the mall, %.2f this generator",
+                "  cores while waiting      %.2f mall, %.2f load generator",
                 after.mallSince(before).toMillis() / millis,
                 after.generatorSince(before).toMillis() / millis);
     }
@@ -244,7 +244,7 @@ public final class CrowdBench {
         var after = Costs.now(parts);
         double divisor = Math.max(times, 1);
         print(
-                "  %-24s %.1f ms the mall, %.1f ms this generator",
+                "  %-24s %.1f ms mall, %.1f ms load generator",
                 title,
                 after.mallSince(before).toMillis() / divisor,
                 after.generatorSince(before).toMillis() / divisor);
@@ -265,22 +265,22 @@ public final class CrowdBench {
 
     private boolean report(Sale sale, int pages) {
         if (results.logins.count() > 0) {
-            print("  logging in               %s", results.logins);
+            print("  login                    %s", results.logins);
         }
-        print("  loading the page         %s", results.loads);
-        print("  no page at the start     %5d customers", results.withoutPage.get());
-        print("  from click to answer     %s", results.answers);
+        print("  page load                %s", results.loads);
+        print("  not loaded at start      %5d customers", results.withoutPage.get());
+        print("  click to response        %s", results.answers);
         if (sale.isRelease()) {
-            print("  until a winner can pay   %s", results.wins);
-            print("  to the provider's page   %s", results.checkouts);
-            print("  paying                   %s", results.payments);
+            print("  time to payable order    %s", results.wins);
+            print("  payment page redirect    %s", results.checkouts);
+            print("  payment                  %s", results.payments);
         }
         results.setbacks.forEach(
-                (what, times) -> print("  repeated by the page     %5d times: %s", times, what));
+                (what, times) -> print("  client retries           %5d times: %s", times, what));
         results.errors.forEach(
                 (what, times) -> print("  ERROR                    %5d times: %s", times, what));
         print(
-                "%d pages: %d answered, the last after %.1f s; %d winners %s, the last after %.1f s",
+                "%d pages: %d responses, max %.1f s; %d winners %s, max %.1f s",
                 pages,
                 results.answers.count(),
                 results.answers.secondsAt(1),

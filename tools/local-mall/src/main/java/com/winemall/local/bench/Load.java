@@ -18,7 +18,8 @@ public record Load(int clients, int perSecond) {
 
     /// Makes this number of calls.
     ///
-    /// @param call gets the number of the call, and returns whether the result was as expected
+    /// @param call a function that takes the request index, and returns whether the result was as
+    ///   expected
     Result run(int calls, IntPredicate call) {
         var latencies = histogram();
         var next = new AtomicInteger();
@@ -67,7 +68,7 @@ public record Load(int clients, int perSecond) {
         }
     }
 
-    /// @param latencies in microseconds, from the request to the outcome
+    /// @param latencies the latencies from request to outcome, in microseconds
     record Result(int right, int wrong, Duration took, Histogram latencies) {
 
         double perSecond() {

@@ -12,7 +12,7 @@ final class Meter {
     private final Load load;
     private final PrintWriter out;
 
-    /// @param parts whose CPU time and memory are printed
+    /// @param parts the processes whose CPU time and memory are printed
     Meter(Parts parts, Load load, PrintWriter out) {
         this.parts = parts;
         this.load = load;
@@ -39,14 +39,16 @@ final class Meter {
                             .formatted(
                                     part,
                                     perThousand(cpu, result),
-                                    Costs.NOT_THE_MALL.contains(part) ? "  (not the mall's)" : ""));
+                                    Costs.NOT_THE_MALL.contains(part)
+                                            ? "  (excluded from the total)"
+                                            : ""));
         }
         out.printf(
                 """
                   %s
-                    %-18s %8.0f a second (%d in %.1f s, %d wrong)
-                    call to outcome    %8.1f ms p50, %.1f ms p99
-                    CPU, the mall      %8.2f s per 1,000
+                    %-18s %8.0f per second (%d in %.1f s, %d errors)
+                    end-to-end latency %8.1f ms p50, %.1f ms p99
+                    CPU, mall          %8.2f s per 1,000
                     CPU, generator     %8.2f s per 1,000
                     memory             %8d MB
                 %s\

@@ -97,7 +97,7 @@ final class OrderClient implements AutoCloseable {
     }
 
     private void wrong(String wanted, Answer answer) {
-        wrong.merge(wanted + " was answered " + answer.inShort(), 1, Integer::sum);
+        wrong.merge(wanted + " returned " + answer.inShort(), 1, Integer::sum);
     }
 
     private static HttpRequest.Builder post(URI uri, Customer customer, String body) {
@@ -146,7 +146,7 @@ final class OrderClient implements AutoCloseable {
         /// together.
         String inShort() {
             if (status == NO_ANSWER) {
-                return "without an answer: " + body;
+                return "no response: " + body;
             }
             var words = new StringBuilder().append(status);
             WORDS.matcher(body).results().forEach(word -> words.append(' ').append(word.group(1)));

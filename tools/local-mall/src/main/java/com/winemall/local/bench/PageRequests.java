@@ -41,7 +41,7 @@ final class PageRequests {
     private @Nullable DefaultBHttpClientConnection connection;
     private long seenOpenAt;
 
-    /// @param recorder is told the method and the path of each request
+    /// @param recorder a listener for each request's method and path
     PageRequests(Network network, Consumer<String> recorder) {
         this.network = network;
         this.recorder = recorder;
@@ -61,7 +61,7 @@ final class PageRequests {
 
     /// Like a browser, it uses a new connection if the one that it has kept turns out to be closed.
     ///
-    /// @param body as JSON; null for none
+    /// @param body the JSON body; null for none
     /// @return a response with status 0 if the shop cannot be reached
     Response send(String method, String path, @Nullable String body, Map<String, String> headers) {
         recorder.accept(method + " " + path);
@@ -156,8 +156,8 @@ final class PageRequests {
         }
     }
 
-    /// @param retryAfter in seconds; 0 without that header
-    /// @param refresh in seconds; 0 without that header
+    /// @param retryAfter the `Retry-After` header in seconds; 0 if absent
+    /// @param refresh the `Refresh` header in seconds; 0 if absent
     @SuppressWarnings("ArrayRecordComponent") // never compared
     record Response(int status, int retryAfter, int refresh, boolean isCompressed, byte[] body) {
 

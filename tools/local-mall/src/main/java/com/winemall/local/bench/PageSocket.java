@@ -81,7 +81,7 @@ final class PageSocket implements AutoCloseable {
 
     /// Waits for a text frame, and answers pings meanwhile.
     ///
-    /// @param until in milliseconds since 1970
+    /// @param until the deadline, in epoch milliseconds
     /// @return null if the time is over
     /// @throws IOException if the connection has ended
     @Nullable String receive(long until) throws IOException {

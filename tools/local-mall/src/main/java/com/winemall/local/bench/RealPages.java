@@ -159,7 +159,7 @@ final class RealPages implements AutoCloseable, WebSocket.Listener {
                                         true))
                         .at("/result/value");
         if (!seen.has("answered")) {
-            throw new IllegalStateException("a page in Chromium showed no answer");
+            throw new IllegalStateException("a page in Chromium showed no result");
         }
         results.answers.add(seen.path("answered").asLong() - clickAt);
         if (seen.has("won")) {

@@ -46,7 +46,7 @@ final class Results {
             millis.add(duration);
         }
 
-        /// @param began in milliseconds since 1970
+        /// @param began the start time, in epoch milliseconds
         void addSince(long began) {
             add(System.currentTimeMillis() - began);
         }
@@ -55,7 +55,7 @@ final class Results {
             return millis.size();
         }
 
-        /// @param share from 0 to 1
+        /// @param share the quantile, from 0 to 1
         double secondsAt(double share) {
             var sorted = millis.stream().sorted().toList();
             int index = Math.min(sorted.size() - 1, (int) (sorted.size() * share));
@@ -66,7 +66,7 @@ final class Results {
         public String toString() {
             return String.format(
                     Locale.ROOT,
-                    "%5d times; p50 %.2f s, p99 %.2f s, the last %.2f s",
+                    "%5d samples; p50 %.2f s, p99 %.2f s, max %.2f s",
                     count(),
                     secondsAt(0.5),
                     secondsAt(0.99),

@@ -35,7 +35,7 @@ final class Tab implements AutoCloseable {
     private long connectAt = Long.MAX_VALUE;
     private long pollAt = Long.MAX_VALUE;
 
-    /// @param recorder is told each request and each frame that is sent
+    /// @param recorder a listener for each request and frame sent
     Tab(Network network, Results results, Consumer<String> recorder) {
         this.network = network;
         this.requests = new PageRequests(network, recorder);
@@ -79,7 +79,7 @@ final class Tab implements AutoCloseable {
                     method
                             + " "
                             + path.replaceAll("[0-9a-f-]{36}|\\?.*", "…")
-                            + " answered "
+                            + " returned "
                             + response.status();
             // The page leaves it to the customer to repeat a payment that has reached the provider.
             boolean isShown =

@@ -60,7 +60,7 @@ final class Visit {
 
     private boolean pollsPosition;
 
-    /// @param provider for the payment provider's page
+    /// @param provider the HTTP client for the payment provider's page
     Visit(Choice choice, Tab tab, Results results, HttpClient provider) {
         this.sale = choice.sale();
         this.choice = choice.fields();
@@ -97,7 +97,7 @@ final class Visit {
         tab.connect(List.of(sale.state(), "/api/closure"));
         for (int attempt = 1; renewAgainAt != 0; attempt++) {
             if (attempt == REFRESH_ATTEMPTS) {
-                throw new IllegalStateException("the login was not renewed");
+                throw new IllegalStateException("token refresh failed");
             }
             tab.idleUntil(renewAgainAt);
             renewAgainAt = renew(refreshKey, attempt + 1);
@@ -112,7 +112,7 @@ final class Visit {
         if (response.status() / 100 == 2) {
             return 0;
         }
-        var what = "POST /api/session/refresh answered " + response.status();
+        var what = "POST /api/session/refresh returned " + response.status();
         if (!response.isTemporary()) {
             throw new IllegalStateException(what);
         }
@@ -140,7 +140,7 @@ final class Visit {
             if (response.status() / 100 == 2) {
                 return;
             }
-            var what = method + " " + path + " answered " + response.status();
+            var what = method + " " + path + " returned " + response.status();
             if (!response.isTemporary()
                     || response.text().contains("LOGIN_LOCKED")
                     || now() >= deadline) {
@@ -163,7 +163,7 @@ final class Visit {
         boolean hasWon = answer.status() == 201;
         if (!hasWon && !answer.body().contains(answer.status() == 409 ? "SOLD_OUT" : "WAITING")) {
             throw new IllegalStateException(
-                    "entry answered " + answer.status() + " " + field(answer.body(), "code"));
+                    "entry returned " + answer.status() + " " + field(answer.body(), "code"));
         }
         results.answers.addSince(clickAt);
         pollsPosition =
@@ -213,10 +213,10 @@ final class Visit {
             var answer = enterOnce(key);
             boolean isOpening = now() - sale.start().toEpochMilli() < OPENS_WITHIN;
             if (answer.status() == 409 && isOpening && answer.body().contains("EVENT_NOT_OPEN")) {
-                results.setback("entry answered EVENT_NOT_OPEN");
+                results.setback("entry returned EVENT_NOT_OPEN");
                 waitFor(between(250, 500));
             } else if ((answer.status() == 0 || answer.status() >= 502) && attempt < ATTEMPTS) {
-                results.setback("entry answered " + answer.status());
+                results.setback("entry returned " + answer.status());
                 waitFor(1000L * Math.max(attempt++, 2));
             } else {
                 return answer;
@@ -238,7 +238,7 @@ final class Visit {
             int status = frame.indexOf("\"status\":") + "\"status\":".length();
             return new Answer(Integer.parseInt(frame, status, status + 3, 10), frame, true);
         }
-        results.setback("entry sent as a request");
+        results.setback("entry sent over HTTP");
         var response =
                 tab.send(
                         "POST", sale.entries(), "{" + choice + "}", Map.of("Idempotency-Key", key));
@@ -338,7 +338,7 @@ final class Visit {
                 .map(URI::create)
                 .orElseThrow(() ->
                         new IllegalStateException(
-                                "the provider answered " + response.statusCode()));
+                                "the provider returned " + response.statusCode()));
     }
 
     private void waitFor(long millis) {

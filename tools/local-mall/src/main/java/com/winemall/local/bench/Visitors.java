@@ -21,7 +21,7 @@ public record Visitors(int pages, Duration lead, int refreshPercent, int passwor
         return pages * refreshPercent / 100;
     }
 
-    /// @param number from 0
+    /// @param number the zero-based visitor index
     Visit.Arrival arrivalOf(int number) {
         if (number < refreshing()) {
             return Visit.Arrival.REFRESHING;

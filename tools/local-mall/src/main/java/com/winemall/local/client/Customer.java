@@ -2,5 +2,5 @@ package com.winemall.local.client;
 
 /// A member created for tests.
 ///
-/// @param accessToken valid for an hour
+/// @param accessToken the access token, valid for an hour
 public record Customer(String id, String email, String name, String accessToken) {}

@@ -37,7 +37,7 @@ public final class Customers {
                 .expect(200, 201);
     }
 
-    /// @param accessToken valid for an hour
+    /// @param accessToken the access token, valid for an hour
     public record Login(
             String email, String password, String accessToken, @Nullable String refreshToken) {}
 }

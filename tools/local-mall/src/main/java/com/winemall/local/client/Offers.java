@@ -27,7 +27,7 @@ public final class Offers {
     /// Adds a wine.
     ///
     /// @param name the current time is appended, so that each run has wines of its own
-    /// @param units in stock
+    /// @param units the initial stock
     /// @return its id
     public String wine(String name, int units) {
         return wine(name, units, Map.of());
@@ -53,7 +53,7 @@ public final class Offers {
 
     /// Opens a sale event without a waitlist.
     ///
-    /// @param units allotted to it
+    /// @param units the units allotted to the sale
     /// @return its id
     public String event(String name, String wine, int units) {
         return event(name, wine, units, Map.of());
@@ -114,7 +114,7 @@ public final class Offers {
 
     /// Starts a campaign.
     ///
-    /// @param quantity of its coupons
+    /// @param quantity the number of coupons
     /// @return its id
     public String campaign(String name, int quantity) {
         return campaign(name, quantity, Map.of());

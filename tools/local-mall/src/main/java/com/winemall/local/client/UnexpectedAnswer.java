@@ -6,6 +6,6 @@ public final class UnexpectedAnswer extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     UnexpectedAnswer(MallClient.Answer answer) {
-        super("%s was answered %d: %s".formatted(answer.request(), answer.status(), answer.body()));
+        super("%s returned %d: %s".formatted(answer.request(), answer.status(), answer.body()));
     }
 }

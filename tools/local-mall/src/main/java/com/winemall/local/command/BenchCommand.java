@@ -21,8 +21,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "bench",
         description =
-                "Measure throughput, latency, CPU and memory for orders and payments, or a crowd of"
-                        + " open pages at a release or a coupon campaign.")
+                "Benchmark throughput, latency, CPU and memory for orders, "
+                        + "payments, a release (flash sale) or a coupon campaign.")
 public final class BenchCommand implements Callable<Integer> {
 
     /// A process usually may have 20,000 open files, and a page has two connections at times.
@@ -52,58 +52,57 @@ public final class BenchCommand implements Callable<Integer> {
 
     @Option(
             names = "--rate",
-            description = "Orders started each second; default: each client waits for its answer.")
+            description =
+                    "Orders per second (default: closed loop, where each client waits for its response).")
     int rate;
 
-    @Option(
-            names = "--warmup",
-            description = "Orders before measuring (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--warmup", description = "Warm-up orders (default: ${DEFAULT-VALUE}).")
     int warmup = 30_000;
 
-    @Option(names = "--orders", description = "Orders of each kind (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--orders", description = "Orders per scenario (default: ${DEFAULT-VALUE}).")
     int orders = 20_000;
 
     @Option(
             names = "--pages",
             description =
-                    "For release and coupons: open pages, of which one in ten wins (default: ${DEFAULT-VALUE}).")
+                    "For release and coupons: concurrent buyers, of whom one in ten wins (default: ${DEFAULT-VALUE}).")
     int pages = PAGES_MAX;
 
     @Option(
             names = "--wines",
             description =
-                    "For release: its wines, of which each page asks for about half (default: ${DEFAULT-VALUE}).")
+                    "For release: number of wines; each buyer requests about half (default: ${DEFAULT-VALUE}).")
     int wines = 1;
 
     @Option(
             names = "--waitlist",
-            description = "For release: turn the waitlist on, as the console does by default.")
+            description = "For release: enable the waitlist, as the console does by default.")
     boolean waitlist;
 
     @Option(
             names = "--lead",
             description =
-                    "For release and coupons: seconds until the start, in all but 20 of which the pages arrive (default: ${DEFAULT-VALUE}).")
+                    "For release and coupons: seconds until the start; buyers arrive until 20 seconds before it (default: ${DEFAULT-VALUE}).")
     long lead = RETURNING.lead().toSeconds();
 
     @Option(
             names = "--refreshes",
             paramLabel = "PERCENT",
             description =
-                    "For release and coupons: the share that refreshes an expired login (default: ${DEFAULT-VALUE}).")
+                    "For release and coupons: percentage of buyers who refresh an expired token (default: ${DEFAULT-VALUE}).")
     int refreshes = RETURNING.refreshPercent();
 
     @Option(
             names = "--passwords",
             paramLabel = "PERCENT",
             description =
-                    "For release and coupons: the share that types a password (default: ${DEFAULT-VALUE}). The rest has a valid token.")
+                    "For release and coupons: percentage of buyers who log in with a password (default: ${DEFAULT-VALUE}). The rest have a valid token.")
     int passwords = RETURNING.passwordPercent();
 
     @Option(
             names = "--memory",
             description =
-                    "For release and coupons: measure the memory of a page, which collects all garbage before the start.")
+                    "For release and coupons: measure memory per open page. Forces a full GC before the start.")
     boolean memory;
 
     @Spec CommandSpec spec;
@@ -137,15 +136,15 @@ public final class BenchCommand implements Callable<Integer> {
     private boolean crowd(Context context, Sale.Kind kind) {
         if (pages < PAGES_MIN || pages > PAGES_MAX || lead < LEAD_MIN) {
             throw new Failure(
-                    "--pages is a number from %d to %d, and --lead is at least %d"
+                    "--pages must be between %d and %d, and --lead must be at least %d"
                             .formatted(PAGES_MIN, PAGES_MAX, LEAD_MIN));
         }
         if (wines < 1) {
-            throw new Failure("--wines is at least 1");
+            throw new Failure("--wines must be at least 1");
         }
         if (refreshes < 0 || passwords < 0 || refreshes > 100 - passwords) {
             throw new Failure(
-                    "--refreshes and --passwords are percentages, and at most 100 together");
+                    "--refreshes and --passwords must be percentages that total at most 100");
         }
         var visitors = new Visitors(pages, Duration.ofSeconds(lead), refreshes, passwords);
         var gateways =

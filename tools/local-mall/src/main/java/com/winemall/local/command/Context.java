@@ -27,9 +27,9 @@ record Context(MallHome home, Settings settings, Parts parts) {
         return parts.find(name)
                 .orElseThrow(() ->
                         new Failure(
-                                "There is no part "
+                                "Unknown process "
                                         + name
-                                        + "; there are "
+                                        + "; choose from "
                                         + String.join(", ", parts.names())));
     }
 
@@ -42,24 +42,23 @@ record Context(MallHome home, Settings settings, Parts parts) {
 
     void refuseUnlessOpen() {
         if (!part("gateway").isReady()) {
-            throw new Failure("The mall is not open; start it with ./mall up");
+            throw new Failure("The mall is not running; start it with ./mall up");
         }
     }
 
     void refuseUnlessScalable(String service) {
         if (service.equals("gateway")) {
-            throw new Failure(
-                    "The gateway cannot be scaled or replaced: no load balancer is in front of it");
+            throw new Failure("The gateway cannot be scaled or replaced: it has no load balancer");
         }
         if (!parts.areSeparate()) {
             throw new Failure(
-                    "The services run in one process; ./mall up --separate gives each its own");
+                    "The services run in one process; use ./mall up --separate for one process per service");
         }
         if (!Parts.scalable().contains(service)) {
             throw new Failure(
-                    "There is no service "
+                    "Unknown service "
                             + service
-                            + "; there are "
+                            + "; choose from "
                             + String.join(", ", Parts.scalable()));
         }
     }

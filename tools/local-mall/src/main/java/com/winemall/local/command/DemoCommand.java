@@ -43,8 +43,9 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "demo",
         description = {
-            "200 customers order one of 100 bottles at once, half of those who get one pay, and the"
-                    + " other bottles are sold to customers who missed out. Checks the result.",
+            "Run a demo and verify the result. By default, 200 customers "
+                    + "compete for 100 bottles, half of the winners pay, and the unpaid"
+                    + " bottles go to customers who missed out.",
             "Uses a short payment window while it runs.",
             "With --gateway it runs against another mall and does not change its settings."
         })
@@ -54,35 +55,35 @@ public final class DemoCommand implements Callable<Integer> {
     /// pay, on a slow machine.
     private static final Duration RUSH_WINDOW = Duration.ofMinutes(3);
 
-    @Option(names = "--gateway", description = "The gateway of another mall.")
+    @Option(names = "--gateway", description = "Gateway URL of another mall.")
     @Nullable URI gateway;
 
     @Option(
             names = "--mailbox",
-            description = "Its mailbox, with --gateway (default: ${DEFAULT-VALUE}).")
+            description = "Mailbox URL, with --gateway (default: ${DEFAULT-VALUE}).")
     URI mailbox = Addresses.MAILBOX;
 
     @Option(
             names = "--payments",
-            description = "Its payment provider, with --gateway (default: ${DEFAULT-VALUE}).")
+            description = "Payment simulator URL, with --gateway (default: ${DEFAULT-VALUE}).")
     URI payments = Addresses.PAYMENTS;
 
     @Option(
             names = "--payment-window",
-            description = "Its payment window, with --gateway (default: 5m).")
+            description = "The other mall's payment window, with --gateway (default: 5m).")
     Duration paymentWindow = Settings.DEFAULT.paymentWindow();
 
     @Option(
             names = "--admin-email",
             defaultValue = "${env:WINEMALL_ADMIN_EMAIL:-" + Addresses.ADMIN_EMAIL + "}",
             description =
-                    "Its administrator's e-mail address, with --gateway (default: WINEMALL_ADMIN_EMAIL).")
+                    "Administrator email address, with --gateway (default: WINEMALL_ADMIN_EMAIL).")
     String adminEmail = Addresses.ADMIN_EMAIL;
 
     @Option(
             names = "--admin-password",
             defaultValue = "${env:WINEMALL_ADMIN_PASSWORD:-" + Addresses.ADMIN_PASSWORD + "}",
-            description = "The administrator's password (default: WINEMALL_ADMIN_PASSWORD).")
+            description = "Administrator password (default: WINEMALL_ADMIN_PASSWORD).")
     String adminPassword = Addresses.ADMIN_PASSWORD;
 
     @Spec CommandSpec spec;
@@ -106,7 +107,7 @@ public final class DemoCommand implements Callable<Integer> {
                             settings.paymentWindow());
         }
         int code = verdict(allHold);
-        out().println("Break it yourself while customers order: " + Addresses.FAULT_PANEL);
+        out().println("Inject faults while customers order: " + Addresses.FAULT_PANEL);
         return code;
     }
 
@@ -129,8 +130,9 @@ public final class DemoCommand implements Callable<Integer> {
 
     @Command(
             description =
-                    "An advertised wine sells out: ads stop, the supplier is asked once, fails,"
-                            + " delivers in parts and twice, the backorders are filled, and ads go on.")
+                    "An advertised wine sells out. Ads pause and one supplier order "
+                            + "is placed. Despite failures and partial and duplicate "
+                            + "deliveries, backorders are filled and ads resume.")
     int shelf() throws InterruptedException {
         var context = Context.current();
         return verdict(new ReplenishmentDemo(context.mall(), context.adminToken(), out()).run());
@@ -138,9 +140,9 @@ public final class DemoCommand implements Callable<Integer> {
 
     @Command(
             description =
-                    "5,000 customers enter a sale event of 100 bottles in the same second, each"
-                            + " twice; half of the admitted pay, and the waitlist gets the rest, in"
-                            + " order.")
+                    "5,000 customers each enter a 100-bottle release twice in the "
+                            + "same second. Half of the winners pay, and the rest of the stock "
+                            + "goes to the waitlist in order.")
     int rush() throws InterruptedException {
         var context = Context.current();
         var admin = context.adminToken();
@@ -154,8 +156,9 @@ public final class DemoCommand implements Callable<Integer> {
 
     @Command(
             description =
-                    "3,000 customers claim one of 500 coupons in the same second, each twice; then"
-                            + " 200 are added and 100 returned: the waitlist gets them, in order.")
+                    "3,000 customers each claim one of 500 coupons twice in the same "
+                            + "second. Then 200 are added and 100 returned, and these go to the"
+                            + " waitlist in order.")
     int coupons() throws InterruptedException {
         var context = Context.current();
         return verdict(new CouponDemo(context.mall(), context.adminToken(), out()).run());
@@ -163,8 +166,8 @@ public final class DemoCommand implements Callable<Integer> {
 
     @Command(
             description =
-                    "A new customer has her age checked, wins the only bottle of a release, pays,"
-                            + " and collects it in the store with a code.")
+                    "A new customer verifies her age, wins the only bottle in a "
+                            + "release, pays, and picks it up in store with a code.")
     int pickup() throws InterruptedException {
         var context = Context.current();
         var admin = context.adminToken();
@@ -181,8 +184,9 @@ public final class DemoCommand implements Callable<Integer> {
 
     @Command(
             description =
-                    "500 customers are offered 300 bottles; some take them, some sleep or leave,"
-                            + " order-service is killed, and the requests get the rest, in order.")
+                    "300 bottles are allocated among 500 customers. Some order, some "
+                            + "do not respond or leave, and order-service is killed. The "
+                            + "remaining bottles fill requests in order.")
     int allocation() throws InterruptedException {
         var context = Context.current();
         return verdict(
@@ -197,10 +201,10 @@ public final class DemoCommand implements Callable<Integer> {
 
     @Command(
             description =
-                    "200 people and a script with 200 fresh accounts compete for 50 bottles, without"
-                            + " and with safeguards; each admission log is verified. At last the script"
-                            + " takes its share of all that visitors share, and Redis is emptied."
-                            + " Uses production limits while it runs.")
+                    "200 people and a script with 200 fresh accounts compete for 50 "
+                            + "bottles, without and with safeguards; each admission log is "
+                            + "verified. Finally, the script exhausts its per-client quotas and"
+                            + " Redis is flushed. Uses production rate limits while it runs.")
     int bots() throws InterruptedException, IOException {
         var context = Context.current();
         var verifier = context.home().project().resolve("docs/VerifyAdmissions.java");
@@ -216,9 +220,9 @@ public final class DemoCommand implements Callable<Integer> {
 
     @Command(
             description =
-                    "A till sells through an API key while 200 customers order the same wine; some"
-                            + " pay in the store, and product-service is killed. No bottle is handed"
-                            + " over twice.")
+                    "A point of sale (POS) sells through an API key while 200 "
+                            + "customers order the same wine; some pay in the store, and "
+                            + "product-service is killed. No bottle is handed over twice.")
     int counter() throws InterruptedException {
         var context = Context.current();
         Runnable crash = () -> crash(context, "product-service");
@@ -227,9 +231,9 @@ public final class DemoCommand implements Callable<Integer> {
 
     @Command(
             description =
-                    "200 customers pay by transfer, the bank statement is uploaded twice, some are"
-                            + " refunded, and order-service is killed while it issues the invoices."
-                            + " Their numbers have no gap.")
+                    "200 customers pay by transfer, the bank statement is uploaded "
+                            + "twice, some are refunded, and order-service is killed while it "
+                            + "issues the invoices. Invoice numbers stay gapless.")
     int invoices() throws InterruptedException {
         var context = Context.current();
         Runnable crash = () -> crash(context, "order-service");
@@ -238,13 +242,14 @@ public final class DemoCommand implements Callable<Integer> {
 
     @Command(
             description =
-                    "300 customers enter a ballot of three wines. Redis is emptied, the beacon is"
-                            + " down at first, and order-service is killed during the draw. The"
-                            + " orders are those that the verifier computes. Needs Node.js.")
+                    "300 customers enter a ballot of three wines. Redis is flushed, "
+                            + "the beacon is down at first, and order-service is killed during "
+                            + "the draw. The orders must match the verifier's result. Requires "
+                            + "Node.js.")
     int ballot() throws InterruptedException, IOException, SQLException {
         if (!VerifyBallotScript.canRun()) {
             throw new Failure(
-                    "The verifier of ballots needs Node.js 20 or newer. Install it first.");
+                    "The ballot verifier requires Node.js 20 or newer. Install it first.");
         }
         var context = Context.current();
         var instances = context.parts().instances("order-service");
@@ -261,15 +266,16 @@ public final class DemoCommand implements Callable<Integer> {
 
     @Command(
             description =
-                    "Customers and staff use the shop for half an hour, and a server or a second"
-                            + " instance is killed every three minutes. The audit holds, and the"
-                            + " memory, threads and connections of the other instances do not"
-                            + " grow. Needs Linux.")
+                    "Soak test: customers and staff use the shop for half an hour, "
+                            + "and a server or a second instance is killed every three minutes."
+                            + " Checks that the audit passes and that the other instances leak "
+                            + "no memory, threads or connections. Requires Linux.")
     int soak(
             @Option(
                             names = "--rounds",
                             defaultValue = "10",
-                            description = "Rounds of three minutes (default: ${DEFAULT-VALUE}).")
+                            description =
+                                    "Number of three-minute rounds (default: ${DEFAULT-VALUE}).")
                     int rounds)
             throws InterruptedException {
         var context = Context.current();
@@ -316,7 +322,7 @@ public final class DemoCommand implements Callable<Integer> {
     ///
     /// @return the exit code
     private int verdict(boolean allHold) {
-        out().println(allHold ? "Everything is as promised." : "At least one check failed.");
+        out().println(allHold ? "All checks passed." : "At least one check failed.");
         return allHold ? 0 : 1;
     }
 

@@ -25,7 +25,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// `./mall`: the whole shop on one machine.
 @Command(
         name = "mall",
-        description = "The whole shop on one machine.",
+        description = "Run WineMall on one machine.",
         mixinStandardHelpOptions = true,
         scope = CommandLine.ScopeType.INHERIT,
         subcommands = {
@@ -52,7 +52,7 @@ public final class Mall {
                     "bench",
                     "help");
 
-    private static final String PART = "order-service#2 is its second instance.";
+    private static final String PART = "Use order-service#2 for the second instance.";
     private static final int CUSTOMERS_MAX = 10_000;
 
     @Spec CommandSpec spec;
@@ -86,7 +86,7 @@ public final class Mall {
         return Duration.parse(text.startsWith("P") ? text : "PT" + text.toUpperCase(Locale.ROOT));
     }
 
-    @Command(description = "Stop the mall. Its data stay in .winemall/.")
+    @Command(description = "Stop the mall. Data is kept in .winemall/.")
     void down() {
         var parts = Context.current().parts();
         if (parts.all().stream().noneMatch(Part::isRunning)) {
@@ -96,10 +96,10 @@ public final class Mall {
         out().println("Stopping the mall");
         long began = System.nanoTime();
         Stopping.stopAll(parts);
-        out().printf("The mall has stopped after %.1f s.%n", (System.nanoTime() - began) / 1e9);
+        out().printf("The mall stopped in %.1f s.%n", (System.nanoTime() - began) / 1e9);
     }
 
-    @Command(description = "List the parts with their state, memory and CPU time.")
+    @Command(description = "Show the state, memory and CPU time of each process.")
     void status() {
         long totalMemory = 0;
         Set<Long> counted = new HashSet<>();
@@ -127,20 +127,20 @@ public final class Mall {
         out().printf("%-22s %41d MB%n", "together", totalMemory / (1024 * 1024));
     }
 
-    @Command(description = "Show a part's log.")
+    @Command(description = "Show the log of a service or server.")
     void logs(
             @Parameters(paramLabel = "PART", description = PART) String name,
             @Option(
                             names = "-n",
                             paramLabel = "<lines>",
                             defaultValue = "100",
-                            description = "How many lines (default: ${DEFAULT-VALUE}).")
+                            description = "Number of lines (default: ${DEFAULT-VALUE}).")
                     int lines)
             throws IOException {
         var context = Context.current();
         var log = context.home().log(context.part(name).name());
         if (Files.notExists(log)) {
-            throw new Failure(name + " has logged nothing yet");
+            throw new Failure(name + " has no log output yet");
         }
         try (var counted = Files.lines(log);
                 var all = Files.lines(log)) {
@@ -148,7 +148,7 @@ public final class Mall {
         }
     }
 
-    @Command(description = "Kill a part (SIGKILL).")
+    @Command(description = "Kill a service or server (SIGKILL).")
     void kill(@Parameters(paramLabel = "PART", description = PART) String name) {
         var context = Context.current();
         var part = context.part(name);
@@ -163,7 +163,7 @@ public final class Mall {
                                 : "killed the process of " + String.join(", ", sameProcess));
     }
 
-    @Command(description = "Start a part again; returns when it is ready.")
+    @Command(description = "Start a stopped service or server and wait until it is ready.")
     void start(@Parameters(paramLabel = "PART", description = PART) String name) {
         var context = Context.current();
         var part = context.part(name);
@@ -172,9 +172,7 @@ public final class Mall {
         out().println(name + " is ready");
     }
 
-    @Command(
-            description =
-                    "Change the number of a service's instances; returns when they are ready.")
+    @Command(description = "Scale a service and wait until its instances are ready.")
     void scale(
             @Parameters(index = "0", paramLabel = "SERVICE") String service,
             @Parameters(
@@ -186,7 +184,7 @@ public final class Mall {
         context.refuseUnlessScalable(service);
         if (count < 1 || count > Parts.INSTANCES_MAX) {
             throw new Failure(
-                    "A service has from 1 to " + Parts.INSTANCES_MAX + " instances, not " + count);
+                    "A service must have 1 to " + Parts.INSTANCES_MAX + " instances, not " + count);
         }
         context.refuseUnlessOpen();
         new Scaling(context.home(), context.parts(), out()).scale(service, count);
@@ -196,8 +194,8 @@ public final class Mall {
 
     @Command(
             description =
-                    "Replace the instances of a service one by one by the latest build, without"
-                            + " failed requests.")
+                    "Update a service to the latest build with a zero-downtime "
+                            + "rolling restart.")
     void roll(@Parameters(paramLabel = "SERVICE") String service) {
         var context = Context.current();
         context.refuseUnlessScalable(service);
@@ -211,17 +209,17 @@ public final class Mall {
 
     @Command(
             description =
-                    "Create members for load tests, with access tokens, in"
-                            + " .winemall/customers.json.")
+                    "Create load test customers and write their access tokens to "
+                            + ".winemall/customers.json.")
     void customers(@Parameters(paramLabel = "N") int count) {
         if (count < 1 || count > CUSTOMERS_MAX) {
-            throw new Failure("N is a number from 1 to " + CUSTOMERS_MAX);
+            throw new Failure("N must be between 1 and " + CUSTOMERS_MAX);
         }
         var context = Context.current();
         var customers = Customers.make(count, context.adminToken());
         var file = context.home().customers();
         JsonMapper.shared().writeValue(file, customers);
-        out().printf("%d members written to %s%n", customers.size(), file);
+        out().printf("%d customers written to %s%n", customers.size(), file);
     }
 
     private PrintWriter out() {

@@ -14,13 +14,13 @@ final class Progress {
     private Duration lastAt = Duration.ZERO;
     private Duration lastCpu;
 
-    /// @param cpu that the part's process had used before
+    /// @param cpu the CPU time that the process had already used
     Progress(Duration cpu) {
         this.lastCpu = cpu;
     }
 
-    /// @param waited since the part was started
-    /// @param cpu that its process has used by now
+    /// @param waited the time since the start
+    /// @param cpu the CPU time that the process has used so far
     boolean standsStill(Duration waited, Duration cpu) {
         if (cpu.minus(lastCpu).compareTo(STEP) >= 0) {
             lastAt = waited;

@@ -57,7 +57,8 @@ public final class Scaling {
     private void end(Part part) {
         long began = System.nanoTime();
         part.stop();
-        out.printf("  %-22s ended after %4.1f s%n", part.name(), (System.nanoTime() - began) / 1e9);
+        out.printf(
+                "  %-22s stopped after %4.1f s%n", part.name(), (System.nanoTime() - began) / 1e9);
         out.flush();
     }
 }

@@ -101,7 +101,7 @@ public final class Starting {
             if (!part.isRunning()) {
                 throw new Failure(
                         part.program()
-                                + " ended while it started; see "
+                                + " exited during startup; see "
                                 + home.log(part.program())
                                 + log.explanation());
             }
@@ -173,7 +173,7 @@ public final class Starting {
             for (int port : part.ports().stream().filter(it -> !Probe.isFree(it)).toList()) {
                 boolean canMove = part.isGateway() && port == part.ports().getFirst();
                 problems.add(
-                        "Another program listens on port %d, which %s needs. End it%s."
+                        "Another process is using port %d, which %s needs. Stop it%s."
                                 .formatted(
                                         port,
                                         part.name(),

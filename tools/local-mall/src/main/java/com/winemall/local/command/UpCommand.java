@@ -28,22 +28,21 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "up",
         description =
-                "Start the mall: all services, the servers that they need, and sample wines with a release.")
+                "Start all services and their infrastructure, with sample wines and a release.")
 public final class UpCommand implements Runnable {
 
     @Option(names = "--fresh", description = "Delete all data first.")
     boolean fresh;
 
-    @Option(names = "--payment-window", description = "How long an order can be paid, as in 20s.")
+    @Option(names = "--payment-window", description = "Payment window for orders, for example 20s.")
     Duration paymentWindow = Settings.DEFAULT.paymentWindow();
 
     @Option(
             names = "--reservation-window",
-            description =
-                    "The payment window of a backorder or an order from a waitlist, as in 40s.")
+            description = "Payment window for backorders and waitlist orders, for example 40s.")
     Duration reservationWindow = Settings.DEFAULT.reservationWindow();
 
-    @Option(names = "--port", description = "The gateway's port.")
+    @Option(names = "--port", description = "Gateway port.")
     int port = Settings.DEFAULT.port();
 
     @Option(
@@ -53,7 +52,8 @@ public final class UpCommand implements Runnable {
 
     @Option(
             names = "--adult-check",
-            description = "What needs a proof of age: OFF, ORDER, or ACCESS (also to see wines).")
+            description =
+                    "When age verification is required: OFF, ORDER (to order), or ACCESS (also to browse).")
     String adultCheck = Settings.DEFAULT.adultCheck();
 
     @Option(
@@ -66,7 +66,7 @@ public final class UpCommand implements Runnable {
             description = "Run each service in its own process; --instances implies it.")
     boolean separate;
 
-    @Option(names = "--foreground", description = "Do not return; stop the mall on Ctrl-C.")
+    @Option(names = "--foreground", description = "Run in the foreground; Ctrl-C stops the mall.")
     boolean foreground;
 
     @Spec CommandSpec spec;
@@ -136,11 +136,11 @@ public final class UpCommand implements Runnable {
         if (parts.services().stream().anyMatch(Part::isRunning)) {
             out.println(
                     """
-                    The mall is not complete. The other parts go on: ./mall status shows them,
-                    ./mall up tries again, ./mall down stops them.\
+                    Startup is incomplete. Other processes are still running: ./mall status lists them,
+                    ./mall up retries, ./mall down stops them.\
                     """);
         } else {
-            out.println("The mall does not start; stopping the parts that were started");
+            out.println("Startup failed; stopping the processes that were started");
             Stopping.stop(started);
         }
         out.flush();
@@ -148,16 +148,16 @@ public final class UpCommand implements Runnable {
 
     private Settings settings() {
         if (!List.of("wide", "production").contains(limits)) {
-            throw new Failure("--limits is wide or production, not " + limits);
+            throw new Failure("--limits must be wide or production, not " + limits);
         }
         if (!List.of("OFF", "ORDER", "ACCESS").contains(adultCheck)) {
-            throw new Failure("--adult-check is OFF, ORDER or ACCESS, not " + adultCheck);
+            throw new Failure("--adult-check must be OFF, ORDER or ACCESS, not " + adultCheck);
         }
         if (port < 1 || port > 65_535) {
-            throw new Failure("--port is a number from 1 to 65535, not " + port);
+            throw new Failure("--port must be between 1 and 65535, not " + port);
         }
         if (!paymentWindow.isPositive() || !reservationWindow.isPositive()) {
-            throw new Failure("--payment-window and --reservation-window have to be positive");
+            throw new Failure("--payment-window and --reservation-window must be positive");
         }
         return new Settings(
                 port,
@@ -172,7 +172,7 @@ public final class UpCommand implements Runnable {
     private Map<String, Integer> scale() {
         if (instances < 1 || instances > Parts.INSTANCES_MAX) {
             throw new Failure(
-                    "--instances is a number from 1 to %d, not %d"
+                    "--instances must be between 1 and %d, not %d"
                             .formatted(Parts.INSTANCES_MAX, instances));
         }
         return instances == 1
@@ -185,7 +185,7 @@ public final class UpCommand implements Runnable {
         boolean everything = fresh || moved;
         var old = everything ? parts.all() : parts.allServices();
         if (old.stream().anyMatch(Part::isRunning)) {
-            out.println("Stopping the running mall, which has other settings");
+            out.println("Settings have changed; stopping the running mall");
             if (everything) {
                 Stopping.stopAll(parts);
             } else {
@@ -205,7 +205,7 @@ public final class UpCommand implements Runnable {
             new SampleShop(context.mall(), context.adminToken(), Clock.systemUTC(), out).fill();
             Files.createFile(done);
         } catch (UnexpectedAnswer | UncheckedIOException | IOException e) {
-            throw new Failure("The sample wines are not complete, because " + e.getMessage());
+            throw new Failure("Could not load all sample wines: " + e.getMessage());
         }
     }
 
@@ -222,7 +222,7 @@ public final class UpCommand implements Runnable {
                   mailbox           http://localhost:%d
                   supplier          http://localhost:%d/production-orders
                   payments          http://localhost:%d/ledger
-                  break something   %s
+                  fault injection   %s
                   administrator     %s / %s
 
                   payment window: %s; next: ./mall status, ./mall demo, ./mall down

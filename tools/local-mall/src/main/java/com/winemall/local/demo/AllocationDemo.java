@@ -48,7 +48,7 @@ public final class AllocationDemo extends Demo {
 
     private String id = "";
 
-    /// @param crash kills order-service, and returns when it is ready again
+    /// @param crash an action that kills order-service and waits until it is ready again
     public AllocationDemo(
             MallClient mall, Mailbox mailbox, String adminToken, Runnable crash, PrintWriter out) {
         super(mall, adminToken, out);
@@ -69,9 +69,9 @@ public final class AllocationDemo extends Demo {
         theRequestsGetTheRest();
 
         var totals = allocation().get("totals");
-        check("bottles taken", 220, totals.get("taken").asLong());
+        check("bottles ordered", 220, totals.get("taken").asLong());
         check("bottles granted to requests", 75, totals.get("granted").asLong());
-        check("bottles given by hand", BY_HAND, totals.get("given").asLong());
+        check("bottles granted manually", BY_HAND, totals.get("given").asLong());
         check("bottles paid", BOTTLES, totals.get("paid").asLong());
         checkStock(wine, 0);
         return finish();
@@ -92,7 +92,7 @@ public final class AllocationDemo extends Demo {
             made.add(new Customer(member.get("id").asString(), email, "Leaving", ""));
         }
         await(
-                "those who sign up get their links",
+                "confirmation links are sent",
                 () -> made.stream().noneMatch(it -> mailbox.to(it.email()).isEmpty()));
         return made.stream().map(this::confirmed).toList();
     }
@@ -129,8 +129,8 @@ public final class AllocationDemo extends Demo {
                         "paymentWindow",
                         TIME_TO_PAY_A_REQUEST.toString());
         id = mall.post("/api/events", admin, plan).expect(201).body().get("id").asString();
-        await("the bottles are set aside", () -> status().equals("OPEN"));
-        check("bottles for sale beside it", 0, stock(wine, "available"));
+        await("the bottles are reserved", () -> status().equals("OPEN"));
+        check("bottles on general sale", 0, stock(wine, "available"));
 
         check(
                 "a list of 500 bottles is refused",
@@ -152,7 +152,7 @@ public final class AllocationDemo extends Demo {
                         received(List.of(friend), "ALLOCATION_OFFERED") == 1
                                 && received(customers, "ALLOCATION_OFFERED") == CUSTOMERS);
         check(
-                "customers with one offer by mail",
+                "customers with one offer email",
                 CUSTOMERS,
                 received(customers, "ALLOCATION_OFFERED"));
     }
@@ -181,13 +181,14 @@ public final class AllocationDemo extends Demo {
                     .expect(204);
         }
 
-        step("100 take their whole share and 20 a part. order-service is killed meanwhile.");
+        step(
+                "100 order their full allocation and 20 order part of it. Meanwhile, order-service is killed.");
         var ordered = new CountDownLatch(CRASH_AFTER_ORDERS);
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             some(0, 60).forEach(it -> threads.execute(() -> buy(it, 2, ordered::countDown)));
             some(60, 80).forEach(it -> threads.execute(() -> buy(it, 1, ordered::countDown)));
             some(100, 140).forEach(it -> threads.execute(() -> buy(it, 1, ordered::countDown)));
-            check("killed in the middle", ordered.await(PATIENCE.toSeconds(), TimeUnit.SECONDS));
+            check("killed mid-run", ordered.await(PATIENCE.toSeconds(), TimeUnit.SECONDS));
             crash.run();
         }
         check(
@@ -197,21 +198,24 @@ public final class AllocationDemo extends Demo {
     }
 
     private void someWakeUp() throws InterruptedException {
-        step("50 are asleep. They are reminded, and 20 of them wake up.");
+        step("50 have not responded. After a reminder, 20 of them do.");
         var asleep = Stream.concat(some(80, 100).stream(), some(160, 190).stream()).toList();
         await(
                 "the reminders are sent",
                 TIME_TO_DECIDE,
                 () -> received(asleep, "ALLOCATION_REMINDER") == asleep.size());
-        check("asleep, with one reminder", asleep.size(), received(asleep, "ALLOCATION_REMINDER"));
+        check(
+                "no response, with one reminder",
+                asleep.size(),
+                received(asleep, "ALLOCATION_REMINDER"));
         check("declined, with a reminder", 0, received(some(140, 160), "ALLOCATION_REMINDER"));
         atOnce(some(80, 100), it -> buy(it, 2, () -> {}));
     }
 
     private void theRequestsGetTheRest() throws InterruptedException {
-        step("The time is over. 75 bottles go to the requests; 10 of these customers sleep on.");
+        step("The deadline passes. 75 bottles go to requests; 10 of those customers do not pay.");
         mall.post(event("/close"), admin, Map.of()).expect(200);
-        check("granted in the order of the list", granted().equals(ids(some(200, 275))));
+        check("granted in list order", granted().equals(ids(some(200, 275))));
         atOnce(some(210, 275), this::payTheRequest);
 
         await(
@@ -221,10 +225,10 @@ public final class AllocationDemo extends Demo {
         check("then to the next in the list", granted().equals(ids(some(210, 285))));
         atOnce(some(275, 285), this::payTheRequest);
         await("the allocation closes", () -> status().equals("CLOSED"));
-        check("the allocation", "CLOSED", status());
+        check("allocation status", "CLOSED", status());
         await(
-                "the last mails are sent",
-                "told that no bottle was left",
+                "the last emails are sent",
+                "notified that no bottles were left",
                 15,
                 () -> received(some(285, 300), "WISH_NOT_GRANTED"));
     }

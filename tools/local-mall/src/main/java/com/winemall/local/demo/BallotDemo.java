@@ -59,8 +59,8 @@ public final class BallotDemo extends Demo {
     private String receipt = "";
     private List<Place> places = List.of();
 
-    /// @param kill kills all instances of order-service
-    /// @param restart returns when they run again
+    /// @param kill an action that kills all order-service instances
+    /// @param restart an action that restarts them and waits until they run
     public BallotDemo(
             MallClient mall,
             String adminToken,
@@ -103,7 +103,7 @@ public final class BallotDemo extends Demo {
             theNextLotIsServed(sleeper);
             var account = accountOfBottles(listed);
             boolean holds = finish();
-            step("The verifier's account of every bottle:");
+            step("Bottle outcomes reported by the verifier:");
             out.print(account.indent(2));
             out.flush();
             return holds;
@@ -216,16 +216,16 @@ public final class BallotDemo extends Demo {
                         lot.get("units").valueStream().map(JsonNode::asInt).toList());
             }
         }
-        check("lots in the list", CUSTOMERS - WITHDRAWALS, lots.size());
-        check("each lot is its customer's last entry", lots.equals(lastEntries));
+        check("entries in the list", CUSTOMERS - WITHDRAWALS, lots.size());
+        check("the list has each customer's latest entry", lots.equals(lastEntries));
         return read(path());
     }
 
     private void theDrawWaits(Instant drawAt) throws InterruptedException, IOException {
-        step("Redis is emptied, and the beacon cannot be reached.");
-        check("Redis was emptied", emptyRedis());
+        step("Redis is flushed, and the beacon cannot be reached.");
+        check("Redis was flushed", emptyRedis());
         await("the draw is overdue", () -> Instant.now().isAfter(drawAt.plus(OUTAGE)));
-        check("the ballot without its beacon", "AWAITING_BEACON", stage());
+        check("ballot stage while the beacon is down", "AWAITING_BEACON", stage());
         check("orders before the beacon's round", 0, orders().size());
     }
 
@@ -234,7 +234,7 @@ public final class BallotDemo extends Demo {
         try (var draw = new HeldDraw()) {
             setBeaconDown(false);
             await("the draw is storing its first winners", draw::isWaiting);
-            check("the kill hit the draw", draw.isWaiting());
+            check("killed during the draw", draw.isWaiting());
             kill.run();
         }
         restart.run();
@@ -242,7 +242,7 @@ public final class BallotDemo extends Demo {
     }
 
     private boolean verifies(JsonNode listed) throws IOException, InterruptedException {
-        step("The verifier repeats the draw, with the list's hash from before it.");
+        step("The verifier reruns the draw against the list hash saved beforehand.");
         var verdict = verify(listed, "");
         if (!verdict.holds()) {
             out.print(verdict.words().indent(2));
@@ -256,8 +256,8 @@ public final class BallotDemo extends Demo {
     private String accountOfBottles(JsonNode listed) throws IOException, InterruptedException {
         int bottles = BOTTLES.stream().mapToInt(Integer::intValue).sum();
         await(
-                "the outcomes have all payments",
-                "bottles paid, by the published outcomes",
+                "the outcomes include all payments",
+                "bottles paid in the published outcomes",
                 bottles,
                 () ->
                         outcomes()
@@ -268,7 +268,7 @@ public final class BallotDemo extends Demo {
                                 .sum());
         var verdict = verify(listed, outcomes());
         check(
-                "each bottle went where the rules send it",
+                "every bottle allocated by the rules",
                 verdict.holds() && verdict.words().contains("each bottle has gone where the draw"));
         return verdict.words();
     }
@@ -293,7 +293,7 @@ public final class BallotDemo extends Demo {
         var orders = orders();
         check("orders", winners.size(), orders.size());
         check(
-                "winners with one order, as the verifier computes it",
+                "winners with one order matching the verifier",
                 winners.size(),
                 winners.stream()
                         .filter(winner ->
@@ -306,10 +306,10 @@ public final class BallotDemo extends Demo {
     }
 
     private void winnersPay(List<Customer> winners, Customer sleeper) throws InterruptedException {
-        step("The %d winners read their mails, and all but one pay.", winners.size());
+        step("The %d winners read their emails, and all but one pay.", winners.size());
         await(
-                "they are mailed",
-                "winners mailed once",
+                "they are emailed",
+                "winners emailed once",
                 winners.size(),
                 () -> mailed(winners, "ORDER_ACCEPTED").size());
         var payers = winners.stream().filter(it -> !it.equals(sleeper)).toList();
@@ -324,12 +324,12 @@ public final class BallotDemo extends Demo {
     private void theOthersAreTold(List<Customer> winners) throws InterruptedException {
         var others = entrants.values().stream().filter(it -> !winners.contains(it)).toList();
         await(
-                "the others are mailed",
-                "other entrants mailed once",
+                "the others are emailed",
+                "other entrants emailed once",
                 others.size(),
                 () -> mailed(others, "BALLOT_LOST").size());
         check(
-                "entrants mailed the list's signed hash",
+                "entrants emailed the list's signed hash",
                 entrants.size(),
                 mailed(List.copyOf(entrants.values()), "BALLOT_LISTED").size());
         var last =
@@ -337,7 +337,7 @@ public final class BallotDemo extends Demo {
                         .max(Comparator.naturalOrder())
                         .orElse(Instant.MAX);
         check(
-                "others mailed before the last winner",
+                "others emailed before the last winner",
                 0,
                 mailed(others, "BALLOT_LOST").stream().filter(last::isAfter).count());
     }
@@ -349,9 +349,7 @@ public final class BallotDemo extends Demo {
                         .filter(it -> winsOf(customerAt(it)).size() < WINS_MAX)
                         .findFirst()
                         .orElseThrow();
-        step(
-                "One bottle is not paid for. By the verifier's places, it is due to place %d.",
-                next.place());
+        step("One bottle is unpaid. According to the verifier, it goes to place %d.", next.place());
         var successor = customerAt(next);
         var bottle = winsOf(sleeper);
         BooleanSupplier isServed =
@@ -360,9 +358,9 @@ public final class BallotDemo extends Demo {
                                 .anyMatch(it ->
                                         is(it, "customerId", successor.id())
                                                 && linesOf(it).equals(bottle));
-        await("that lot has an order", TIME_TO_PAY, isServed);
+        await("that entrant has an order", TIME_TO_PAY, isServed);
         check(
-                "the next lot has bought the unpaid bottle",
+                "the next entrant bought the unpaid bottle",
                 isServed.getAsBoolean() && is(pay(successor), "status", "PREPARING"));
         await(
                 "all bottles are sold",

@@ -77,7 +77,7 @@ public final class BotsDemo extends Demo {
         bots = Customers.make(EACH, admin);
 
         step(
-                "Without safeguards. The script presses in the last second, the people a moment after the start.");
+                "Without safeguards. The script clicks in the last second, the people a moment after the start.");
         var open = release(Map.of(), Duration.ZERO);
         check("without safeguards, the script gets most bottles", open.count(bots) > UNITS / 2);
         closeAndVerify(open);
@@ -99,9 +99,9 @@ public final class BotsDemo extends Demo {
                                 "confirmedBefore",
                                 announced.toString()),
                         LOTTERY);
-        check("limited to older accounts, people get", UNITS, limited.count(people));
+        check("bottles for people, older accounts only", UNITS, limited.count(people));
         check(
-                "entries of the script that are refused",
+                "script entries rejected",
                 EACH,
                 limited.those(bots, answer -> answer.path("code").asString("").equals("INELIGIBLE"))
                         .count());
@@ -112,13 +112,13 @@ public final class BotsDemo extends Demo {
             closeAndVerify(contested);
             checkLotsWereDrawn(contested);
         } else {
-            step("The last round is left out, because this machine has only one loopback address.");
+            step("Skipping the last round: this machine has only one loopback address.");
         }
         return finish();
     }
 
     private Release besideGreedyScript() throws IOException {
-        step("With a lottery. The script takes its lots, and then its share of everything else.");
+        step("With a lottery. The script enters, then exhausts its per-client quotas.");
         var before = refusals();
         Release release;
         try (var script = new GreedyScript(gateway, SCRIPT, bots)) {
@@ -129,19 +129,19 @@ public final class BotsDemo extends Demo {
             var start = Instant.now().plus(LEAD).plus(LONG_LOTTERY);
             release = plan(Map.of("lotteryWindow", LONG_LOTTERY.toString()), start);
             drawBeside(script, release, start);
-            out.println("  the script's answers: " + script.answers());
+            out.println("  responses to the script: " + script.answers());
         }
         var refused = refusals();
         refused.replaceAll((limit, count) -> count - before.getOrDefault(limit, 0L));
         refused.values().removeIf(count -> count == 0);
-        out.println("  refusals of the gateway's quotas: " + refused);
+        out.println("  gateway quota rejections: " + refused);
         for (var quota : List.of("connections", "pages", "watches", "requests", "long-bodies")) {
             check(
                     "the script has reached its share of " + quota,
                     refused.containsKey("share of " + quota));
         }
         check(
-                "quotas that were used up",
+                "quotas exhausted",
                 0,
                 refused.keySet().stream().filter(it -> it.startsWith("total")).count());
         return release;
@@ -156,23 +156,23 @@ public final class BotsDemo extends Demo {
         script.keepBusy(release.path());
         press(release, people, ofPeople, opening.plusSeconds(8), Duration.ofSeconds(8));
         check(
-                "people who get a lot with their first click",
+                "people entered on their first click",
                 EACH,
                 release.those(people, it -> it.has("lotReceipt")).count());
 
         waitUntil(start.minusSeconds(3));
-        check("Redis is emptied before the draw", emptyRedis() && Instant.now().isBefore(start));
+        check("Redis is flushed before the draw", emptyRedis() && Instant.now().isBefore(start));
 
         var patient = ofPeople.stream().map(MallClient::patient).toList();
         press(release, people, patient, start, Duration.ofSeconds(1));
         out.printf(
-                "  the last person has the answer %.1f s after the start%n",
+                "  last response to a person: %.1f s after the start%n",
                 Duration.between(start, Instant.now()).toMillis() / 1e3);
         check(
                 "people who get a bottle or a place on the waitlist",
                 EACH,
                 release.those(people, it -> it.has("receipt") || it.has("position")).count());
-        check("people win beside the greedy script", release.count(people) > 0);
+        check("people win despite the greedy script", release.count(people) > 0);
         out.printf("  bottles: people %d of %d%n", release.count(people), UNITS);
     }
 
@@ -208,7 +208,7 @@ public final class BotsDemo extends Demo {
     private void checkLotsWereDrawn(Release release) {
         var log = get(release.path() + "/lots", null).asString();
         check(
-                "lots in the published draw",
+                "entries in the published draw",
                 2L * EACH,
                 log.lines().filter(it -> it.contains("\"DRAWN\"")).count());
     }
@@ -252,7 +252,7 @@ public final class BotsDemo extends Demo {
 
     /// Plans a release, and lets all customers enter.
     ///
-    /// @param lottery zero if people have no time to press before the start
+    /// @param lottery the lottery window before the start; zero for none
     private Release release(Map<String, Object> safeguards, Duration lottery) {
         var start = Instant.now().plus(LEAD).plus(lottery);
         var release = plan(safeguards, start);
@@ -265,7 +265,7 @@ public final class BotsDemo extends Demo {
             people.forEach(person ->
                     threads.execute(() -> enter(release, person, personPresses(start, lottery))));
         }
-        check("entries answered", 2L * EACH, release.answers().size());
+        check("entries with a response", 2L * EACH, release.answers().size());
         showWinners(release);
         return release;
     }
@@ -290,12 +290,12 @@ public final class BotsDemo extends Demo {
         pay(release, Stream.concat(release.winners(people), release.winners(bots)).toList());
         await(
                 "related orders are held",
-                "orders of the script on hold",
+                "script orders on hold",
                 ofScript,
                 () -> held(release).size());
         var held = held(release);
         check(
-                "orders of people on hold",
+                "people's orders on hold",
                 0,
                 held.stream()
                         .filter(order ->
@@ -305,7 +305,7 @@ public final class BotsDemo extends Demo {
                         .count());
 
         step(
-                "Staff take back the %d orders that share a card. Their bottles go to the waitlist.",
+                "Staff cancel the %d orders that share a card. Their bottles go to the waitlist.",
                 held.size());
         var waiting = get(release.path()).get("waiting").asLong();
         held.forEach(order ->
@@ -406,7 +406,7 @@ public final class BotsDemo extends Demo {
                             .redirectErrorStream(true)
                             .start();
             out.print(
-                    "  the verifier says: "
+                    "  verifier output: "
                             + new String(
                                     process.getInputStream().readAllBytes(),
                                     StandardCharsets.UTF_8));
@@ -423,7 +423,7 @@ public final class BotsDemo extends Demo {
         }
     }
 
-    /// @param lotteryHash as it was shown before the start
+    /// @param lotteryHash the hash published before the start
     /// @param answers the last one of each customer's entry
     private record Release(String id, String lotteryHash, Map<Customer, JsonNode> answers) {
 

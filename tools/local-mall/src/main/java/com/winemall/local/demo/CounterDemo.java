@@ -46,7 +46,7 @@ public final class CounterDemo extends Demo {
     private String wine = "";
     private String tillKey = "";
 
-    /// @param crash kills a service, and returns when it runs again
+    /// @param crash an action that kills a service and waits for its restart
     public CounterDemo(MallClient mall, String adminToken, Runnable crash, PrintWriter out) {
         super(mall.patient(), adminToken, out);
         this.crash = crash;
@@ -55,7 +55,7 @@ public final class CounterDemo extends Demo {
     /// @return whether all checks hold
     public boolean run() throws InterruptedException {
         step(
-                "The merchant adds %d bottles, gives the till a key, and allows payment at pick-up.",
+                "The merchant adds %d bottles, gives the POS an API key, and allows payment at pick-up.",
                 BOTTLES);
         wine = new Offers(mall, admin).wine("Counter Cuvée", BOTTLES, Map.of("sku", sku));
         var key =
@@ -88,8 +88,9 @@ public final class CounterDemo extends Demo {
 
     private void theRush() throws InterruptedException {
         step(
-                "%d customers order a bottle. A third pay by card, and the others want to pay in the store.%n"
-                        + "Meanwhile the till sells %d, and a service is killed.",
+                "%d customers order a bottle. A third pay by card, and the others"
+                        + " want to pay in the store.%nMeanwhile the POS sells %d, and a "
+                        + "service is killed.",
                 CUSTOMERS, SOLD_IN_THE_RUSH);
         var store = get("/api/stores").get(0).get("id").asString();
         var choices = new CountDownLatch(CRASH_AFTER_CHOICES);
@@ -102,7 +103,7 @@ public final class CounterDemo extends Demo {
         }
         people.add(() -> sellOneByOne(SOLD_IN_THE_RUSH));
         var rush = start(people);
-        check("killed in the middle", choices.await(PATIENCE.toSeconds(), TimeUnit.SECONDS));
+        check("killed mid-run", choices.await(PATIENCE.toSeconds(), TimeUnit.SECONDS));
         crash.run();
         rush.join();
         awaitUnpaidOrders();
@@ -144,19 +145,21 @@ public final class CounterDemo extends Demo {
     }
 
     private void theTillSellsWhatOrdersHold() throws InterruptedException {
-        step("The till sells all free bottles, and %d that unpaid orders hold.", SOLD_FROM_ORDERS);
+        step(
+                "The POS sells all available bottles, plus %d reserved by unpaid orders.",
+                SOLD_FROM_ORDERS);
         int toldBefore = whoseOrderHas("reason", "SOLD_AT_COUNTER").size();
         sell((int) stock(wine, "available") + SOLD_FROM_ORDERS);
         awaitUnpaidOrders();
         check(
-                "unpaid orders that ended, and say why",
+                "unpaid orders cancelled with a reason",
                 SOLD_FROM_ORDERS,
                 whoseOrderHas("reason", "SOLD_AT_COUNTER").size() - toldBefore);
     }
 
     /// Some customers come after the till's last sale, so that it never needs a paid bottle.
     private void customersCollect() throws InterruptedException {
-        step("The customers come to the store, while the till sells %d more.", SOLD_FROM_ORDERS);
+        step("The customers come to the store, while the POS sells %d more.", SOLD_FROM_ORDERS);
         var unpaid = whoseOrderHas("status", "NOTPAYED");
         var paid = whoseOrderHas("status", "PREPARING");
         start(
@@ -206,7 +209,7 @@ public final class CounterDemo extends Demo {
             cash.addAndGet(total);
         } else {
             out.println(
-                    "  the till was faster than a customer: "
+                    "  the POS was faster than a customer: "
                             + answer.body().get("code").asString());
         }
     }
@@ -256,14 +259,14 @@ public final class CounterDemo extends Demo {
     private void countEverything() {
         var collected = whoseOrderHas("status", "COLLECTED").stream().map(this::orderOf).toList();
         step(
-                "%d orders were collected, %d of them paid in the store.",
+                "%d orders were picked up, %d of them paid in the store.",
                 collected.size(), cash.get() / Offers.PRICE);
         check("bottles that left the store", BOTTLES, BOTTLES - shelf.get());
         check("bottles handed over twice", 0, Math.max(0, -shelf.get()));
-        check("receipts of the till, each recorded once", receipts.get(), recordedOnce.get());
+        check("POS receipts, each recorded once", receipts.get(), recordedOnce.get());
         check("some customers paid in the store", cash.get() > 0);
         check(
-                "cash for the collected orders",
+                "cash for picked-up orders",
                 cash.get(),
                 collected.stream()
                         .mapToLong(it -> it.at("/directPayment/received").asLong(0))

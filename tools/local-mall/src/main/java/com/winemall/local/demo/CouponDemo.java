@@ -54,9 +54,9 @@ public final class CouponDemo extends Demo {
         rush.run(customers);
         var assigned = rush.withOutcome("ASSIGNED");
         var waiting = rush.withOutcome("WAITING");
-        check("clicks answered", 2L * CUSTOMERS, rush.answers());
+        check("clicks with a response", 2L * CUSTOMERS, rush.answers());
         check("coupons assigned", COUPONS, assigned.size());
-        check("codes, all different", COUPONS, codes(assigned).size());
+        check("unique codes", COUPONS, codes(assigned).size());
         check("customers on the waitlist", WAITLISTED, waiting.size());
         check("positions without gaps", Rush.areNumbered(waiting, WAITLISTED));
         return rush;
@@ -95,7 +95,7 @@ public final class CouponDemo extends Demo {
                         .filter(result -> code(campaign, result).isPresent())
                         .count());
         check(
-                "position of the next on the waitlist",
+                "next waitlist position",
                 1,
                 claim(campaign, waiting.get(served)).get("position").asLong());
     }
@@ -107,12 +107,12 @@ public final class CouponDemo extends Demo {
         for (var result : waiting.subList(0, SERVED)) {
             code(campaign, result).ifPresent(codes::add);
         }
-        check("different codes assigned in all", COUPONS + SERVED, Set.copyOf(codes).size());
+        check("total unique codes assigned", COUPONS + SERVED, Set.copyOf(codes).size());
         var customers = waiting.subList(0, SERVED).stream().map(ClickResult::customer).toList();
         var served = new Crowd(mall, customers, out);
         await(
-                "mails about them are sent",
-                "customers with exactly one mail about it",
+                "coupon emails are sent",
+                "customers with exactly one coupon email",
                 SERVED,
                 () -> received(served, "COUPON_ARRIVED", "QUEUE_JOINED"));
     }

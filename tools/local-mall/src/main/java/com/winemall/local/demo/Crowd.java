@@ -189,7 +189,7 @@ final class Crowd {
         return order == null ? "NONE" : order.status();
     }
 
-    /// @param total in minor units
+    /// @param total the order total, in minor units
     record Order(String id, String status, long total) {
 
         private static Order of(JsonNode order) {

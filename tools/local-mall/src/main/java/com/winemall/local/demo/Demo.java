@@ -151,9 +151,9 @@ abstract class Demo {
         return get("/api/products/" + wine + "/stock").get(field).asLong();
     }
 
-    /// Counts the customers who were sent exactly one mail of each of these kinds.
+    /// Counts the customers who were sent exactly one email of each of these kinds.
     ///
-    /// @param kinds in the order of the alphabet
+    /// @param kinds the email kinds, in alphabetical order
     long received(Crowd crowd, String... kinds) {
         return crowd.customers().stream()
                 .filter(customer -> sent(customer.email()).equals(List.of(kinds)))

@@ -89,7 +89,7 @@ final class GreedyScript implements AutoCloseable {
         }
         // The gateway closes a connection beyond the share, and has then seen all the others.
         idle.getLast().setSoTimeout((int) BODIES_RENEWED.toMillis());
-        count(idle.getLast().getInputStream().read() < 0 ? "no answer" : "unasked answer");
+        count(idle.getLast().getInputStream().read() < 0 ? "no response" : "unsolicited response");
         for (int i = 0; i < SPARE_CONNECTIONS; i++) {
             idle.removeLast().close();
         }
@@ -156,7 +156,7 @@ final class GreedyScript implements AutoCloseable {
                     try {
                         task.run();
                     } catch (UncheckedIOException _) {
-                        count("no answer");
+                        count("no response");
                     }
                 } while (!stopsWithin(SECOND.minusMillis(Instant.now().toEpochMilli() % 1_000)));
             });
@@ -186,7 +186,7 @@ final class GreedyScript implements AutoCloseable {
             count(
                     e.getCause() instanceof WebSocketHandshakeException refusal
                             ? refusal.getResponse().statusCode()
-                            : "no answer");
+                            : "no response");
             return Optional.empty();
         }
     }

@@ -47,7 +47,7 @@ public final class InvoicesDemo extends Demo {
     private String wine = "";
     private long refunded;
 
-    /// @param crash kills order-service, and returns when it runs again
+    /// @param crash an action that kills order-service and waits for its restart
     public InvoicesDemo(MallClient mall, String adminToken, Runnable crash, PrintWriter out) {
         super(mall.patient(), adminToken, out);
         this.crash = crash;
@@ -55,7 +55,7 @@ public final class InvoicesDemo extends Demo {
 
     /// @return whether all checks hold
     public boolean run() throws InterruptedException {
-        step("The merchant turns invoices on, and offers payment by transfer.");
+        step("The merchant enables invoices and payment by bank transfer.");
         wine = new Offers(mall, admin).wine("Invoiced Cuvée", CUSTOMERS * BOTTLES_EACH);
         var usual = get("/api/settings").get("settings");
         var methods = withTransfer(usual.get("waysToPay"));
@@ -157,8 +157,8 @@ public final class InvoicesDemo extends Demo {
         step("Staff upload the bank statement, and then upload it again.");
         var first = upload(statement);
         var second = upload(statement);
-        check("transfers that the first upload matched", CUSTOMERS, first.get("matched").asLong());
-        check("transfers that the second upload knew", CUSTOMERS, second.get("known").asLong());
+        check("transfers matched by the first upload", CUSTOMERS, first.get("matched").asLong());
+        check("duplicates detected in the second upload", CUSTOMERS, second.get("known").asLong());
     }
 
     private JsonNode upload(byte[] statement) {
@@ -194,12 +194,12 @@ public final class InvoicesDemo extends Demo {
         long before = issued();
         crash.run();
         out.printf("  killed after %d of %d invoices%n", before, CUSTOMERS);
-        check("killed in the middle", before > 0 && before < CUSTOMERS);
+        check("killed mid-run", before > 0 && before < CUSTOMERS);
     }
 
     /// A refund enters the books, and gets its credit note, when staff have paid it.
     private void refund() {
-        step("%d customers get a bottle or a part of the price back.", REFUNDS);
+        step("%d customers are refunded for a bottle or part of the price.", REFUNDS);
         var orders = List.copyOf(transfersByOrder.keySet());
         for (int i = 0; i < REFUNDS; i++) {
             var path = "/api/orders/" + orders.get(i);
@@ -241,7 +241,7 @@ public final class InvoicesDemo extends Demo {
         long transferred = transfersByOrder.values().stream().mapToLong(Transfer::amount).sum();
 
         check(
-                "paid orders with one entry of money",
+                "paid orders with one payment record",
                 CUSTOMERS,
                 orders.stream()
                         .filter(it -> it.get("status").asString().equals("PREPARING"))
@@ -249,15 +249,12 @@ public final class InvoicesDemo extends Demo {
                         .count());
         check("invoices", CUSTOMERS, invoices.size());
         check("credit notes", REFUNDS, creditNotes.size());
-        check("sum of the invoices, as transferred", transferred, total(invoices));
-        check("sum of the credit notes, as refunded", refunded, total(creditNotes));
+        check("invoice total matches transfers", transferred, total(invoices));
+        check("credit note total matches refunds", refunded, total(creditNotes));
         check(
                 "the numbers run from 1 to %d without a gap".formatted(numbers.size()),
                 numbers.equals(IntStream.rangeClosed(1, numbers.size()).boxed().toList()));
-        check(
-                "orders that lack a document",
-                0,
-                get("/api/invoices/status").get("failing").asLong());
+        check("orders missing a document", 0, get("/api/invoices/status").get("failing").asLong());
     }
 
     /// Returns the newest number of this run's series.
@@ -295,7 +292,7 @@ public final class InvoicesDemo extends Demo {
 
     /// Reads all pages of a list.
     ///
-    /// @param path ends with `?` or `&`
+    /// @param path the list's path, ending with `?` or `&`
     private Stream<JsonNode> all(String path) {
         List<JsonNode> rows = new ArrayList<>();
         for (int page = 0; rows.size() == page * PAGE_SIZE; page++) {
@@ -304,7 +301,7 @@ public final class InvoicesDemo extends Demo {
         return rows.stream();
     }
 
-    /// @param amount in minor units
+    /// @param amount the amount, in minor units
     private record Transfer(String payer, long amount, String reference) {
 
         String entry(LocalDate day, Currency currency) {

@@ -33,7 +33,7 @@ public final class OrderDemo extends Demo {
     private final IntFunction<List<Customer>> customers;
     private final Duration window;
 
-    /// @param customers makes a number of members
+    /// @param customers a factory for the given number of members
     /// @param window the payment window
     public OrderDemo(
             MallClient mall,
@@ -70,33 +70,33 @@ public final class OrderDemo extends Demo {
         var buyers = losers.first(UNPAID);
         someBuyIt(buyers, wine);
 
-        step("All customers get a mail with the outcome.");
+        step("All customers get an email with the outcome.");
         await(
-                "all payers are told",
+                "all paying customers are notified",
                 () -> payersReceived(buyers, "ORDER_PAID", "OUT_OF_STOCK", "RESTOCK") == UNPAID);
         // A customer who pays before the request to pay is sent does not get it.
         long expected =
                 MAILS
                         - received(payers, "ORDER_PAID")
                         - received(buyers, "ORDER_PAID", "OUT_OF_STOCK", "RESTOCK");
-        await("all mails are out", () -> mails(crowd) == expected);
+        await("all emails are sent", () -> mails(crowd) == expected);
         check(
-                "paying customers with the right mails",
+                "paying customers with the right emails",
                 PAYERS,
                 payersReceived(payers, "ORDER_PAID"));
         check(
-                "customers who did not pay, with the right mails",
+                "customers who did not pay, with the right emails",
                 UNPAID,
                 received(unpaid, "ORDER_ACCEPTED", "ORDER_TIMED_OUT"));
         check(
-                "customers who missed out, then bought, with the right mails",
+                "customers who missed out, then bought, with the right emails",
                 UNPAID,
                 payersReceived(buyers, "ORDER_PAID", "OUT_OF_STOCK", "RESTOCK"));
         check(
-                "customers who missed out, with the right mails",
+                "customers who missed out, with the right emails",
                 LOSERS - UNPAID,
                 received(losers.without(buyers), "OUT_OF_STOCK", "RESTOCK"));
-        check("mails to all of them", expected, mails(crowd));
+        check("total emails", expected, mails(crowd));
 
         checkTotals(wine, before, payers.total("PREPARING") + buyers.total("PREPARING"));
         return finish();
@@ -107,8 +107,8 @@ public final class OrderDemo extends Demo {
         crowd.orderAtOnce(wine);
         await("all orders are decided", crowd::isSettled);
         check("orders accepted (NOTPAYED)", UNITS, crowd.count("NOTPAYED"));
-        check("orders refused (STOCK_OUT)", LOSERS, crowd.count("STOCK_OUT"));
-        check("bottles held for them", UNITS, stock(wine, "held"));
+        check("orders rejected (STOCK_OUT)", LOSERS, crowd.count("STOCK_OUT"));
+        check("bottles reserved", UNITS, stock(wine, "held"));
     }
 
     private void halfOfTheWinnersPay(Crowd payers, Ledger.Totals before)
@@ -117,25 +117,25 @@ public final class OrderDemo extends Demo {
         check("payments accepted", PAYERS, payers.payAtOnce());
         await("all payments are settled", payers::isSettled);
         check("orders paid (PREPARING)", PAYERS, payers.count("PREPARING"));
-        check("won captured for them", payers.total("PREPARING"), captured(before));
+        check("amount captured (KRW)", payers.total("PREPARING"), captured(before));
     }
 
     private void theOthersDoNotPay(Crowd unpaid, String wine) throws InterruptedException {
         step("The other %d do not pay within %d s.", unpaid.size(), window.toSeconds());
-        await("unpaid orders end", window, () -> unpaid.hasNone("NOTPAYED"));
-        check("orders not paid in time (TIMEOUT)", UNPAID, unpaid.count("TIMEOUT"));
+        await("unpaid orders expire", window, () -> unpaid.hasNone("NOTPAYED"));
+        check("orders expired (TIMEOUT)", UNPAID, unpaid.count("TIMEOUT"));
         await(
-                "their bottles are back",
+                "their stock is released",
                 "bottles for sale again",
                 UNPAID,
                 () -> stock(wine, "available"));
     }
 
     private void restockMailsAreSent(Crowd losers) throws InterruptedException {
-        step("The customers who missed out get a mail that the wine is back.");
+        step("Customers who missed out get a back-in-stock email.");
         await(
-                "mails are sent",
-                "customers with exactly one restock mail",
+                "emails are sent",
+                "customers with exactly one restock email",
                 LOSERS,
                 () -> withOneRestockMail(losers));
     }
@@ -144,16 +144,16 @@ public final class OrderDemo extends Demo {
         step("%d of them buy it.", buyers.size());
         buyers.orderAtOnce(wine);
         await("their orders are decided", buyers::isSettled);
-        check("payments accepted then", UNPAID, buyers.payAtOnce());
+        check("payments accepted, second round", UNPAID, buyers.payAtOnce());
         await("their payments are settled", buyers::isSettled);
-        check("orders paid then (PREPARING)", UNPAID, buyers.count("PREPARING"));
+        check("orders paid, second round (PREPARING)", UNPAID, buyers.count("PREPARING"));
     }
 
     private void checkTotals(String wine, Ledger.Totals before, long paid) {
         var now = ledger.totals();
-        check("won captured for all PREPARING orders", paid, captured(before));
-        check("won authorised and not captured", 0, now.held() - before.held());
-        check("won refunded", 0, now.refunded() - before.refunded());
+        check("total captured for PREPARING orders (KRW)", paid, captured(before));
+        check("authorised but not captured (KRW)", 0, now.held() - before.held());
+        check("amount refunded (KRW)", 0, now.refunded() - before.refunded());
         checkStock(wine, 0);
     }
 

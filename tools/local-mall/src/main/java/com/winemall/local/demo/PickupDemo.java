@@ -29,8 +29,8 @@ public final class PickupDemo extends Demo {
     private final Customer other;
     private final Settings settings;
 
-    /// @param other comes too late for the bottle
-    /// @param settings of the mall
+    /// @param other the customer who is too late for the bottle
+    /// @param settings the mall's settings
     public PickupDemo(
             MallClient mall,
             Mailbox mailbox,
@@ -64,7 +64,7 @@ public final class PickupDemo extends Demo {
         step("Staff hand the bottle over in the store.");
         handOver(order, email);
 
-        step("Her order's page tells it all:");
+        step("Order timeline:");
         readTimeline(order, customer);
 
         boolean allHold = finish();
@@ -76,7 +76,7 @@ public final class PickupDemo extends Demo {
     private String signUp(String email) throws InterruptedException {
         var member = Map.of("email", email, "password", PASSWORD, "name", NAME, "locale", "en");
         mall.post("/api/users", null, member).expect(201);
-        var token = inMail("mail with a link to confirm the address", email, CONFIRMATION);
+        var token = inMail("confirmation email", email, CONFIRMATION);
         mall.post("/api/users/confirmations", null, Map.of("token", token)).expect(204);
         var customer = mall.login(email, PASSWORD);
         var profile = get("/api/users/me", customer);
@@ -87,11 +87,11 @@ public final class PickupDemo extends Demo {
     /// What the shop's page `/adult-check` does in a browser.
     private void haveAgeChecked(String customer, String wine) {
         if (settings.adultCheck().equals("OFF")) {
-            out.println("  orders need no check of age here: see ./mall up --adult-check ORDER");
+            out.println("  age verification is off: see ./mall up --adult-check ORDER");
         } else {
             var lines = List.of(Map.of("productId", wine, "quantity", 1));
             see(
-                    "order before the check of age",
+                    "order before age verification",
                     "ADULT_CHECK_REQUIRED",
                     codeOf(mall.post("/api/orders", customer, Map.of("lines", lines))));
         }
@@ -99,16 +99,16 @@ public final class PickupDemo extends Demo {
                 mall.post("/api/users/me/identification", customer, Map.of("token", "tok_adult"))
                         .expect(200)
                         .body();
-        see("adult, says the simulated agency", "true", member.get("adult").asString());
+        see("age verified by the simulator", "true", member.get("adult").asString());
     }
 
     /// @return the order's id
     private String win(String event, String customer) throws InterruptedException {
         var path = "/api/events/" + event + "/entries";
         var entry = mall.post(path, customer, Map.of()).expect(201).body();
-        see("she enters it", "ADMITTED", entry.get("outcome").asString());
+        see("she enters the release", "ADMITTED", entry.get("outcome").asString());
         see(
-                "another customer enters it",
+                "another customer enters",
                 "SOLD_OUT",
                 codeOf(mall.post(path, other.accessToken(), Map.of())));
         return entry.get("orderId").asString();
@@ -126,8 +126,8 @@ public final class PickupDemo extends Demo {
         var path = "/api/orders/" + order;
         var ready = mall.post(path + "/readiness", admin, Map.of()).expect(200).body();
         see("bottle taken to the store", "READY", ready.get("status").asString());
-        var code = inMail("mail with the pick-up code", email, PICKUP_CODE);
-        see("whose order has the code " + code, NAME, customerOf(order, code));
+        var code = inMail("email with the pick-up code", email, PICKUP_CODE);
+        see("customer with pick-up code " + code, NAME, customerOf(order, code));
 
         var collection = Map.of("code", code, "identityChecked", true);
         var collected = mall.post(path + "/collection", admin, collection).expect(200).body();
@@ -173,11 +173,11 @@ public final class PickupDemo extends Demo {
         out.printf("As %s, password \"%s\":%n", email, PASSWORD);
         out.printf("  the order    %s/orders/%s%n", shop, order);
         out.printf("  the release  %s/events/%s%n", shop, event);
-        out.printf("  check of age %s/adult-check%n", shop);
+        out.printf("  age check    %s/adult-check%n", shop);
         out.printf("As %s, password \"%s\":%n", Addresses.ADMIN_EMAIL, Addresses.ADMIN_PASSWORD);
         out.printf("  the order    %s/console/orders/%s%n", shop, order);
         out.printf("  hand-over    %s/console/pickup%n", shop);
-        out.printf("Her mails: http://localhost:%d%n%n", Addresses.MAILBOX.getPort());
+        out.printf("Her emails: http://localhost:%d%n%n", Addresses.MAILBOX.getPort());
     }
 
     /// Prints what was seen, and checks it.

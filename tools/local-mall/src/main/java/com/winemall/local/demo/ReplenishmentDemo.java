@@ -69,7 +69,7 @@ public final class ReplenishmentDemo extends Demo {
                                         adManager,
                                         "stockManagerEmail",
                                         "stock@winemall.local"));
-        check("advertised to begin with", "true", advertised(wine));
+        check("advertised initially", "true", advertised(wine));
 
         itSellsOut(crowd, wine, adManager);
         theSupplierTakesTheOrder(wine);
@@ -87,24 +87,24 @@ public final class ReplenishmentDemo extends Demo {
         crowd.orderAtOnce(wine);
         await("all orders are decided", crowd::isSettled);
         check("orders accepted (NOTPAYED)", UNITS, crowd.count("NOTPAYED"));
-        check("orders refused (STOCK_OUT)", LOSERS, crowd.count("STOCK_OUT"));
+        check("orders rejected (STOCK_OUT)", LOSERS, crowd.count("STOCK_OUT"));
         check("payments accepted", UNITS, crowd.whoseOrderIs("NOTPAYED").payAtOnce());
         await(
                 "the ad manager is asked to stop",
                 () -> sent(adManager).equals(List.of("AD_SUSPENSION")));
-        check("mails to the ad manager so far", 1, sent(adManager).size());
-        check("advertised while there is nothing", "false", advertised(wine));
+        check("emails to the ad manager so far", 1, sent(adManager).size());
+        check("advertised while out of stock", "false", advertised(wine));
     }
 
     private void theSupplierTakesTheOrder(String wine) throws InterruptedException {
-        step("The supplier fails %d times, and then takes the order.", FAILURES);
-        await("it is ordered", () -> status(wine).equals("ORDERED"));
+        step("The supplier fails %d times, and then accepts the order.", FAILURES);
+        await("the supplier order is placed", () -> status(wine).equals("ORDERED"));
         check("requests to the supplier", 1, replenishments(wine).size());
         check(
-                "calls made to the supplier",
+                "attempts to reach the supplier",
                 FAILURES + 1,
                 replenishments(wine).getFirst().get("attempts").asLong());
-        check("orders the supplier has", 1, produced(wine).size());
+        check("orders received by the supplier", 1, produced(wine).size());
     }
 
     private void somePlaceBackorders(Crowd backorders, String wine) {
@@ -123,7 +123,7 @@ public final class ReplenishmentDemo extends Demo {
         await("the first backorders are filled", () -> served(backorders) == HALF);
         check("the first backorders are filled", HALF, served(backorders.first(HALF)));
         check("the others still wait", BACKORDERS - HALF, stock(wine, "waiting"));
-        check("the request with half of it delivered", "ORDERED", status(wine));
+        check("request status after partial delivery", "ORDERED", status(wine));
     }
 
     private void theRestIsDeliveredTwice(Crowd backorders, String wine)
@@ -141,23 +141,23 @@ public final class ReplenishmentDemo extends Demo {
 
     private void allGetTheirMails(Crowd crowd, Crowd backorders, String adManager, String wine)
             throws InterruptedException {
-        step("All of them get a mail.");
+        step("All of them get an email.");
         var losers = crowd.whoseOrderIs("STOCK_OUT");
         await(
-                "restock mails are sent",
-                "customers who missed out, with the right mails",
+                "restock emails are sent",
+                "customers who missed out, with the right emails",
                 LOSERS,
                 () -> received(losers, "OUT_OF_STOCK", "RESTOCK"));
         await(
-                "mails about the backorders are sent",
-                "customers of backorders with the right mails",
+                "backorder emails are sent",
+                "backorder customers with the right emails",
                 BACKORDERS,
                 () -> payersReceived(backorders, "ORDER_PAID", "QUEUE_JOINED"));
         await(
-                "the ad manager has a mail that the wine is back",
+                "the ad manager gets a back-in-stock email",
                 () -> sent(adManager).contains("AD_RESUMPTION"));
         check(
-                "mails to the ad manager",
+                "emails to the ad manager",
                 "[AD_RESUMPTION, AD_SUSPENSION]",
                 sent(adManager).toString());
         check("advertised again", "true", advertised(wine));
@@ -168,10 +168,10 @@ public final class ReplenishmentDemo extends Demo {
                 content("/api/products/" + wine + "/movements?size=100")
                         .filter(movement -> movement.get("kind").asString().equals("RECEIVED"))
                         .toList();
-        check("requests to the supplier in the end", 1, replenishments(wine).size());
+        check("total requests to the supplier", 1, replenishments(wine).size());
         check("deliveries in the ledger", 2, received.size());
         check(
-                "bottles delivered by the ledger",
+                "delivered bottles in the ledger",
                 REORDERED,
                 received.stream().mapToLong(it -> it.get("quantity").asLong()).sum());
         check("bottles left", LEFT, stock(wine, "onHand"));

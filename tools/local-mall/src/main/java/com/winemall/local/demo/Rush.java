@@ -41,7 +41,7 @@ final class Rush {
     private final AtomicInteger broken = new AtomicInteger();
     private final Queue<String> lost = new ConcurrentLinkedQueue<>();
 
-    /// @param path to which each customer posts
+    /// @param path the endpoint that each customer posts to
     Rush(MallClient mall, String path, PrintWriter out) {
         this.mall = mall;
         this.path = path;
@@ -74,8 +74,8 @@ final class Rush {
         lost.stream().limit(5).forEach(problem -> out.println("  " + problem));
         double seconds = (System.nanoTime() - began) / 1e9;
         out.printf(
-                "  %,d clicks in %.1f s, %,d of them again (%,d after a broken connection):"
-                        + " %,.0f answers a second%n",
+                "  %,d clicks in %.1f s, %,d retried (%,d after a broken "
+                        + "connection): %,.0f responses per second%n",
                 results.size() + cameBack.get(),
                 seconds,
                 cameBack.get(),
@@ -139,14 +139,14 @@ final class Rush {
                                 Collectors.groupingBy(
                                         ClickResult::outcome, TreeMap::new, Collectors.counting()));
         out.printf(
-                "  %,6d of %,d clicks answered; %s%n", results.size(), CLICKS * customers, counts);
+                "  %,6d of %,d clicks completed; %s%n", results.size(), CLICKS * customers, counts);
         out.flush();
     }
 
-    /// The answer to one click.
+    /// The response to one click.
     ///
     /// @param outcome the answer's outcome or the problem's code
-    /// @param number of the admission, or the position on the waitlist; 0 if there is none
+    /// @param number the admission number or waitlist position; 0 if there is none
     /// @param received the order's id or the coupon's code; empty if there is none
     record ClickResult(Customer customer, String outcome, long number, String received) {
 

@@ -58,15 +58,17 @@ public final class SaleEventDemo extends Demo {
         theOthersDoNotPay(admitted, waiting, event);
         theNextOnTheWaitlistPay(waiting, event);
 
-        step("The event closes.");
+        step("The release closes.");
         mall.post("/api/events/" + event + "/close", admin, Map.of()).expect(200);
-        await("it is closed", () -> event(event).get("status").asString().equals("CLOSED"));
+        await(
+                "the release is closed",
+                () -> event(event).get("status").asString().equals("CLOSED"));
         checkTotals(wine, event);
         return finish();
     }
 
     private Rush enterAtOnce(List<Customer> customers, String event) throws InterruptedException {
-        step("The event is open. All customers enter at the same time, each twice.");
+        step("The release is open. All customers enter at the same time, each twice.");
         var rush = new Rush(mall, "/api/events/" + event + "/entries", out);
         rush.run(customers);
         var admitted = rush.withOutcome("ADMITTED");
@@ -78,12 +80,12 @@ public final class SaleEventDemo extends Demo {
         check("customers on the waitlist", CUSTOMERS - UNITS, waiting.size());
         check("positions without gaps", Rush.areNumbered(waiting, CUSTOMERS - UNITS));
         await("their orders are decided", () -> hasNone(admitted, "PENDING"));
-        check("orders of the admitted (NOTPAYED)", UNITS, count(admitted, "NOTPAYED"));
+        check("admitted orders (NOTPAYED)", UNITS, count(admitted, "NOTPAYED"));
         return rush;
     }
 
     private void halfOfTheAdmittedPay(List<ClickResult> admitted) throws InterruptedException {
-        step("%d of the admitted pay.", PAYERS);
+        step("%d admitted customers pay.", PAYERS);
         var payers = admitted.subList(0, PAYERS);
         payAtOnce(payers);
         await("their payments are settled", () -> hasNone(payers, "PAYING"));
@@ -96,8 +98,8 @@ public final class SaleEventDemo extends Demo {
         step("The other %d do not pay within %d s.", FREED, window.toSeconds());
         var unpaid = admitted.subList(PAYERS, UNITS);
         var next = waiting.subList(0, FREED);
-        await("unpaid orders end", window, () -> hasNone(unpaid, "NOTPAYED"));
-        check("orders not paid in time (TIMEOUT)", FREED, count(unpaid, "TIMEOUT"));
+        await("unpaid orders expire", window, () -> hasNone(unpaid, "NOTPAYED"));
+        check("orders expired (TIMEOUT)", FREED, count(unpaid, "TIMEOUT"));
         await(
                 "the first on the waitlist are admitted",
                 () ->
@@ -111,12 +113,11 @@ public final class SaleEventDemo extends Demo {
                         .filter(result -> now(event, result).outcome().equals("ADMITTED"))
                         .count());
         var numbers = next.stream().map(result -> now(event, result).number()).toList();
-        check("in the order of the waitlist", numbers.equals(numbers.stream().sorted().toList()));
+        check("in waitlist order", numbers.equals(numbers.stream().sorted().toList()));
         var slowest = slowestOffer(unpaid, next, event);
         check("each within 2 s of the timeout", slowest.compareTo(OFFER_TIME_MAX) <= 0);
         out.printf(
-                "  from a timeout to the next admission: %.2f s at most%n",
-                slowest.toMillis() / 1e3);
+                "  maximum time from expiry to next admission: %.2f s%n", slowest.toMillis() / 1e3);
     }
 
     /// The n-th returned bottle went to the n-th customer on the waitlist.
@@ -137,7 +138,7 @@ public final class SaleEventDemo extends Demo {
         await("their orders are decided", () -> hasNone(buyers, "PENDING"));
         payAtOnce(buyers);
         await("their payments are settled", () -> hasNone(buyers, "PAYING"));
-        check("orders paid then (PREPARING)", FREED, count(buyers, "PREPARING"));
+        check("waitlist orders paid (PREPARING)", FREED, count(buyers, "PREPARING"));
     }
 
     private void checkTotals(String wine, String event) {
@@ -147,8 +148,8 @@ public final class SaleEventDemo extends Demo {
         check("counted: timed out", FREED, totals.get("timedOut").asLong());
 
         var audit = get("/api/events/" + event + "/audit");
-        check("event: sold", UNITS, audit.get("sold").asLong());
-        check("event: drift", 0, audit.get("drift").asLong());
+        check("release: sold", UNITS, audit.get("sold").asLong());
+        check("release: drift", 0, audit.get("drift").asLong());
         checkStock(wine, 0);
     }
 

@@ -69,9 +69,9 @@ public final class SoakDemo extends Demo {
     private final Map<String, Integer> visits = new ConcurrentSkipListMap<>();
     private final Map<String, Integer> failures = new ConcurrentSkipListMap<>();
 
-    /// @param victims are killed in turn, one in each round
-    /// @param survivors are JVMs that run from the first round to the last
-    /// @param crash kills a part, and returns when it runs again
+    /// @param victims the processes to kill, one per round
+    /// @param survivors the JVMs that run through all rounds
+    /// @param crash an action that kills a process and waits for its restart
     public SoakDemo(
             MallClient mall,
             String adminToken,
@@ -85,22 +85,26 @@ public final class SoakDemo extends Demo {
         survivors.forEach(part -> usages.put(part, new ArrayList<>()));
     }
 
-    /// @param rounds at least [#ROUNDS_MIN], each of about three minutes
+    /// @param rounds the number of rounds of about three minutes; at least [#ROUNDS_MIN]
     /// @return whether all checks hold
     public boolean run(int rounds) throws InterruptedException {
         var began = Instant.now();
         for (int round = 1; round <= rounds; round++) {
             var victim = victims.get((round - 1) % victims.size());
-            step("Round %d of %d, in which %s is killed.", round, rounds, victim.name());
+            step("Round %d of %d: killing %s.", round, rounds, victim.name());
             admin = mall.login(Addresses.ADMIN_EMAIL, Addresses.ADMIN_PASSWORD);
             play(victim);
             failures.forEach(
                     (failure, times) -> out.printf("  %d times so far: %s%n", times, failure));
-            await("the audit holds", "broken rules after round " + round, 0, this::brokenRules);
+            await(
+                    "the audit passes",
+                    "audit violations after round " + round,
+                    0,
+                    this::brokenRules);
             usages.forEach((part, all) -> all.add(JvmUsage.of(part.process().orElseThrow())));
         }
         step("After %d minutes: %s", Duration.between(began, Instant.now()).toMinutes(), visits);
-        check("visits that went wrong", 0, failures.values().stream().mapToInt(it -> it).sum());
+        check("failed visits", 0, failures.values().stream().mapToInt(it -> it).sum());
         checkGrowth("live heap in MB", it -> it.liveHeap() >> 20);
         checkGrowth("threads", JvmUsage::threads);
         checkGrowth("connections and files", JvmUsage::openFiles);
@@ -231,7 +235,7 @@ public final class SoakDemo extends Demo {
         return values.stream().limit(ROUNDS_COMPARED).min(Long::compare).orElseThrow();
     }
 
-    /// @param number of the customer in the round, which decides what the customer does
+    /// @param number the customer's index in the round, which determines their behaviour
     private record Visit(
             Customer customer, int number, String shelf, String release, String campaign) {
 

@@ -18,7 +18,7 @@ public record VerifyBallotScript(Path project) {
 
     /// What an entrant has saved, each as the shop has sent it.
     ///
-    /// @param event after its list has closed
+    /// @param event the event, saved after its list closed
     /// @param keys the JWK set of the receipts
     public record Evidence(
             String event,
@@ -28,11 +28,11 @@ public record VerifyBallotScript(Path project) {
             String keys,
             String receipt) {}
 
-    /// @param units that this place wins; 0 for none
+    /// @param units the units that this place wins; 0 for none
     public record Place(String wine, int place, String person, int units) {}
 
     /// @param words what the verifier has found, in English
-    /// @param places of all lots, by wine; empty unless the ballot verifies
+    /// @param places the places of all lots, by wine; empty unless the ballot verifies
     public record Verdict(boolean holds, String words, List<Place> places) {}
 
     /// Returns whether Node.js is installed.

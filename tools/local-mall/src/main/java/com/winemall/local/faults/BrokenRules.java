@@ -45,6 +45,6 @@ final class BrokenRules {
     }
 
     /// @param waiting number of rules that do not hold yet
-    /// @param checkedAt null if there was no audit yet
+    /// @param checkedAt the time of the last audit; null if there has been none
     record AuditCount(List<String> broken, int waiting, @Nullable Instant checkedAt) {}
 }

@@ -95,7 +95,7 @@ final class FaultPanel {
     private PanelResponse response(HttpExchange exchange) {
         var path = exchange.getRequestURI().getPath();
         if (!isFromOwnPage(exchange)) {
-            return PanelResponse.text(403, "Only the panel's own page may call it");
+            return PanelResponse.text(403, "Requests must come from the fault injection page");
         }
         var file = FILES.get(path);
         if (file != null) {
@@ -110,11 +110,11 @@ final class FaultPanel {
         }
         var injection = INJECTION.matcher(path);
         if (!exchange.getRequestMethod().equals("POST") || !injection.matches()) {
-            return PanelResponse.text(404, "There is no such page");
+            return PanelResponse.text(404, "Page not found");
         }
         return faults.inject(Fault.valueOf(injection.group(1)), injection.group(2))
                 ? PanelResponse.text(200, "Done")
-                : PanelResponse.text(409, "This process is in another state by now");
+                : PanelResponse.text(409, "The process state has changed");
     }
 
     /// The host is checked because other sites can have names that lead to this machine.

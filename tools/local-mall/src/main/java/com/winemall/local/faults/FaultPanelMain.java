@@ -29,7 +29,7 @@ public final class FaultPanelMain {
         start(home, Integer.parseInt(arguments[2]));
     }
 
-    /// @param port 0 for any free one
+    /// @param port the port; 0 for an ephemeral one
     static HttpServer start(MallHome home, int port) throws IOException {
         var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
         var server = HttpServer.create(address, 0);

@@ -88,7 +88,7 @@ final class Faults {
                         .collect(groupingBy(Part::program, LinkedHashMap::new, toList()));
     }
 
-    /// @param parts those that run in the process
+    /// @param parts the components that run in the process
     private Target target(String name, List<Part> parts) {
         if (!parts.getFirst().isRunning()) {
             return new Target(name, "stopped", List.of(Fault.START));
@@ -141,6 +141,6 @@ final class Faults {
         }
     }
 
-    /// @param state in one word
+    /// @param state the state, in one word
     record Target(String name, String state, List<Fault> faults) {}
 }

@@ -10,7 +10,7 @@ import java.util.Comparator;
 ///
 /// @param project directory with the sources
 /// @param build directory with the built jars, which may be those of another version
-/// @param directory of everything that the mall writes
+/// @param directory the directory for everything that the mall writes
 public record MallHome(Path project, Path build, Path directory) {
 
     public MallHome {

@@ -182,7 +182,7 @@ public final class Parts {
 
     /// Finds one of [#all], or a further gateway, over which a benchmark can spread its crowd.
     ///
-    /// @param name `order-service#1` means `order-service`
+    /// @param name the instance name; `order-service#1` means `order-service`
     public Optional<Part> find(String name) {
         var plain = name.endsWith(NUMBER + 1) ? name.substring(0, name.length() - 2) : name;
         return Stream.concat(all().stream(), gateways().stream())
@@ -281,7 +281,7 @@ public final class Parts {
                 : List.of(port, metrics);
     }
 
-    /// @param command everything after `java`; called at each start
+    /// @param command the supplier of the `java` arguments, called at each start
     private Part jvm(
             String name,
             List<Integer> ports,

@@ -104,7 +104,7 @@ final class PostgresPart implements Part {
                 server.close();
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("the lock on " + data + " is not given up", e);
+            throw new UncheckedIOException("the lock on " + data + " was not released", e);
         }
     }
 
@@ -142,7 +142,7 @@ final class PostgresPart implements Part {
                 }
             }
         } catch (SQLException e) {
-            throw new IllegalStateException("the databases cannot be made", e);
+            throw new IllegalStateException("could not create the databases", e);
         }
     }
 

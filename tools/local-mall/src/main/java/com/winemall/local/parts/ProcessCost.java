@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 /// CPU time and memory of a process and its descendants.
 ///
-/// @param pid of the process itself; it changes when the process is restarted
+/// @param pid the process ID, which changes on restart
 /// @param cpu user and system time since the start
 /// @param residentBytes memory in use, with its share of memory that several processes use; 0 where
 ///   the operating system does not report it

@@ -23,7 +23,7 @@ final class ProcessEnd {
     static void byForce(ProcessHandle process) {
         process.destroyForcibly();
         if (!hasEnded(process, ProcessHandle::isAlive, Duration.ofSeconds(10))) {
-            throw new IllegalStateException("process " + process.pid() + " cannot be ended");
+            throw new IllegalStateException("process " + process.pid() + " could not be stopped");
         }
     }
 

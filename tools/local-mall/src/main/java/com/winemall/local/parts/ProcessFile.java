@@ -95,6 +95,6 @@ final class ProcessFile {
         return process.info().startInstant().orElse(Instant.EPOCH);
     }
 
-    /// @param startedAfterBoot milliseconds
+    /// @param startedAfterBoot the process start time, in milliseconds since boot
     private record Remembered(long pid, long startedAfterBoot) {}
 }

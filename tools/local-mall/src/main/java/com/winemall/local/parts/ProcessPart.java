@@ -18,7 +18,7 @@ final class ProcessPart implements Part {
     private final BooleanSupplier ready;
     private final ProcessFile file;
 
-    /// @param launch starts the process
+    /// @param launch a function that starts the process
     /// @param ready whether the part responds; called only while it runs
     ProcessPart(
             MallHome home,

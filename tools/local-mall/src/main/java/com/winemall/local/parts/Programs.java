@@ -52,7 +52,7 @@ final class Programs {
 
     /// Starts a JVM that writes to the log of this part.
     ///
-    /// @param command everything after `java`
+    /// @param command the `java` arguments
     ProcessHandle start(String part, List<String> command) {
         var whole = Stream.concat(Stream.of(java()), command.stream()).toList();
         var log = Redirect.appendTo(home.log(part).toFile());

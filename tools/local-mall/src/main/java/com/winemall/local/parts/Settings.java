@@ -11,10 +11,10 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// The options of the last `./mall up`, stored for later commands.
 ///
-/// @param port of the gateway
-/// @param limits `wide` allows one address to act as thousands of customers; `production` has the
-///   real limits
-/// @param adultCheck `OFF`, `ORDER` or `ACCESS`: what needs a proof of age
+/// @param port the gateway's port
+/// @param limits the limits profile: `wide` lets one address act as thousands of customers, and
+///   `production` has the real limits
+/// @param adultCheck the age check mode: `OFF`, `ORDER` or `ACCESS`
 /// @param oneProcess whether all services share one process
 /// @param scale number of instances by service; services with one instance are absent
 public record Settings(

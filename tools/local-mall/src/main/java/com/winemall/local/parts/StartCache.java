@@ -26,8 +26,8 @@ final class StartCache {
     private final Path directory;
     private final Path cache;
 
-    /// @param options of the JVM, which end with its class path. Other options, other jars or
-    ///   another JVM need another cache.
+    /// @param options the JVM options, ending with the class path. Different options, jars or JVMs
+    ///   need separate caches.
     StartCache(MallHome home, String program, List<String> options) {
         this.home = home;
         this.program = program;

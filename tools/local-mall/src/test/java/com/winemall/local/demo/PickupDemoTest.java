@@ -93,9 +93,9 @@ class PickupDemoTest {
 
         assertThat(output.toString())
                 .contains(
-                        "order before the check of age: ADULT_CHECK_REQUIRED",
-                        "another customer enters it: SOLD_OUT",
-                        "whose order has the code 012345: Kim Seoyeon",
+                        "order before age verification: ADULT_CHECK_REQUIRED",
+                        "another customer enters: SOLD_OUT",
+                        "customer with pick-up code 012345: Kim Seoyeon",
                         "Enjoy!",
                         "http://localhost:8080/orders/o",
                         "http://localhost:8080/console/pickup");
@@ -107,7 +107,7 @@ class PickupDemoTest {
 
         assertThat(run("OFF")).isTrue();
 
-        assertThat(output.toString()).contains("orders need no check of age here");
+        assertThat(output.toString()).contains("age verification is off");
     }
 
     @Test

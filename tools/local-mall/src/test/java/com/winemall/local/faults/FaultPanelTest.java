@@ -107,7 +107,7 @@ class FaultPanelTest {
                                 .header("Origin", "http://localhost:8080")
                                 .header("Cookie", "access=ADMIN"));
 
-        assertThat(own.body()).isEqualTo("This process is in another state by now");
+        assertThat(own.body()).isEqualTo("The process state has changed");
         assertThat(other.statusCode()).isEqualTo(403);
     }
 

@@ -7,11 +7,11 @@ import org.jspecify.annotations.Nullable;
 /// The body of `POST /api/products`.
 ///
 /// @param nonVintage true for a blend of several years
-/// @param bottleMl if absent, 750
+/// @param bottleMl the bottle size in millilitres; 750 by default
 /// @param abv alcohol by volume, in percent
-/// @param price of one bottle, in won
+/// @param price the price per bottle, in won
 /// @param initialStock bottles on hand
-/// @param reorderPoint at this many available bottles, or fewer, more are ordered
+/// @param reorderPoint the available stock at or below which more is ordered
 /// @param reorderQuantity bottles ordered at a time; if absent, none are
 record ProductRequest(
         String name,

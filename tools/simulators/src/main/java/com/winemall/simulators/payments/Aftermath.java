@@ -31,7 +31,7 @@ record Aftermath(List<Refund> refunds, List<Dispute> disputes, int cancellations
         CLOSED
     }
 
-    /// @param name chosen by the shop
+    /// @param name the refund's name, chosen by the shop
     record Refund(String name, long amount, RefundStatus status) {}
 
     record Dispute(

@@ -29,12 +29,12 @@ final class CheckoutPage {
                     "en",
                     "Test payment",
                     "Order",
-                    "This page is for practice. No money moves.",
+                    "This is a simulation. You will not be charged.",
                     "Pay",
-                    "Decline the card",
+                    "Simulate a declined card",
                     "Go back without paying",
-                    "This payment has ended.",
-                    "Back to the shop");
+                    "This payment session has ended.",
+                    "Return to shop");
 
     private record Text(
             String language,

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// A customer's visit to the payment page. No money moves before the shop has confirmed it.
 ///
 /// @param key the browser takes it back to the shop, which confirms the payment with it
-/// @param currency of the amount, which is in its minor unit; won if there is none
+/// @param currency the currency, in whose minor units the amount is given; won by default
 /// @param returnTo the shop's page
 /// @param updatedAt when the customer decided, or the visit was announced
 record CheckoutSession(

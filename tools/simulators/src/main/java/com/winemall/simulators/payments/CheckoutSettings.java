@@ -6,7 +6,7 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 
 /// @param pagesAt where browsers reach the payment page
 /// @param notificationsTo where approved payments are reported
-/// @param notificationsSecret signs the reports: `whsec_` and a key in base64
+/// @param notificationsSecret the webhook signing secret: `whsec_` and a Base64 key
 /// @param notifyAfter the browser usually comes back earlier
 @ConfigurationProperties
 record CheckoutSettings(

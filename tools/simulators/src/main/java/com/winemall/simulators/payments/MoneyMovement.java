@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /// A request to move the money of a payment intent: the bodies of the four calls.
 sealed interface MoneyMovement {
 
-    /// @param attempt counts the shop's authorizations of this intent
+    /// @param attempt the shop's authorisation attempt number for this intent
     /// @param test whether the shop expects a payment of the test channel
     record Authorize(
             long amount,
@@ -40,7 +40,7 @@ sealed interface MoneyMovement {
     /// Releases what was authorized, and closes the intent.
     record Release() implements MoneyMovement {}
 
-    /// @param name by which the shop finds it again
+    /// @param name the name that the shop looks it up by
     record Refund(long amount, @Nullable String name) implements MoneyMovement {
 
         public Refund {

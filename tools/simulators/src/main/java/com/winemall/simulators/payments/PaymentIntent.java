@@ -10,12 +10,12 @@ import org.jspecify.annotations.Nullable;
 
 /// The payment of one order. It is authorized and captured once, and refunded in one or more parts.
 ///
-/// @param id chosen by the shop
-/// @param amount of the last authorization, then of the capture, which may be lower
+/// @param id the intent ID, chosen by the shop
+/// @param amount the amount last authorised, then the amount captured, which may be lower
 /// @param attempt the last authorization that reached the provider; 0 if none did
 /// @param authorized minor units that were ever authorized; likewise captured, voided and refunded
-/// @param declineCode null unless the last authorization was declined
-/// @param terms null until an authorization has reached the provider
+/// @param declineCode the decline code; null unless the last authorisation was declined
+/// @param terms the last authorisation's terms; null until one reaches the provider
 record PaymentIntent(
         String id,
         long amount,
@@ -41,16 +41,16 @@ record PaymentIntent(
         REFUNDED
     }
 
-    /// Of the last authorization.
+    /// The terms of the last authorisation.
     ///
-    /// @param currency null if the shop named none
+    /// @param currency the currency; null if the shop sent none
     /// @param test whether it went through the test channel
-    /// @param fingerprint of the card, if it has one
+    /// @param fingerprint the card fingerprint, if any
     record Terms(
             @Nullable String currency, boolean test, Card card, @Nullable String fingerprint) {}
 
     /// @param intent the intent after the movement; null if nothing is to be stored
-    /// @param refusal null if the movement has happened, now or before
+    /// @param refusal the rejection reason; null if the movement succeeded, now or earlier
     record Decision(@Nullable PaymentIntent intent, @Nullable Refusal refusal) {
 
         private static Decision done(PaymentIntent intent) {
@@ -78,7 +78,7 @@ record PaymentIntent(
 
     /// Decides about a movement. Pure: no clock and no I/O.
     ///
-    /// @param before null if the intent is new
+    /// @param before the current intent; null for a new one
     /// @param ofCard why the card of an authorization cannot pay; null if it can
     static Decision decide(
             String id,

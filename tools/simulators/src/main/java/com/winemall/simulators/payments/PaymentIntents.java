@@ -40,10 +40,10 @@ class PaymentIntents {
         this.behaviour = behaviour;
     }
 
-    /// One call and its answer.
+    /// One request and its response.
     ///
-    /// @param intent null if the call was refused and changed nothing
-    /// @param refusal null if the money has moved
+    /// @param intent the resulting intent; null if the request was rejected and changed nothing
+    /// @param refusal the rejection reason; null if the money has moved
     record Call(
             String key,
             String request,
@@ -142,9 +142,9 @@ class PaymentIntents {
                 .list();
     }
 
-    /// Those that changed in this time, the earliest first.
+    /// Returns the intents that changed in this period, oldest first.
     ///
-    /// @param cursor of the page before; empty for the start
+    /// @param cursor the previous page's cursor; empty for the first page
     Changes changes(Instant from, Instant until, String cursor) {
         int at = cursor.indexOf(' ');
         var time = at < 0 ? from.toString() : cursor.substring(0, at);

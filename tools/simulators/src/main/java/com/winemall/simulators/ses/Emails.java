@@ -83,7 +83,7 @@ class Emails {
                 .optional();
     }
 
-    /// @param position in the email's attachments, from 0
+    /// @param position the zero-based attachment index
     Optional<byte[]> readAttachment(String id, int position) {
         return database.sql("select content from attachment where email_id = ? and position = ?")
                 .params(id, position)

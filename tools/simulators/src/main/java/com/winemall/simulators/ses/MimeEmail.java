@@ -25,8 +25,8 @@ import java.util.stream.Stream;
 /// What an email in MIME format says.
 ///
 /// @param text the first part of this type that is no attachment; empty if there is none
-/// @param html likewise
-/// @param headers without those that the other components are made of
+/// @param html the HTML body; empty if there is none
+/// @param headers the headers not already parsed into other components
 record MimeEmail(
         List<String> from,
         List<String> recipients,

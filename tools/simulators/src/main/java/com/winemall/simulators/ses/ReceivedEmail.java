@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.UUID;
 
 /// @param to addresses without names, separated by commas
-/// @param text empty if there is none, as is `html`
-/// @param headers set by the sender
-/// @param tags of SES; recipients do not see them
+/// @param text the plain text body; empty if there is none, as is `html`
+/// @param headers the headers set by the sender
+/// @param tags the SES message tags, which recipients do not see
 record ReceivedEmail(
         UUID id,
         String from,

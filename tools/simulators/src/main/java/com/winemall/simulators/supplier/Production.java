@@ -46,7 +46,7 @@ class Production {
     }
 
     /// @param deliveriesTo where deliveries are reported
-    /// @param deliveriesSecret signs them: `whsec_` and a key in base64
+    /// @param deliveriesSecret the webhook signing secret: `whsec_` and a Base64 key
     @ConfigurationProperties
     record Customer(URI deliveriesTo, String deliveriesSecret) {}
 

@@ -3,9 +3,9 @@ package com.winemall.simulators.supplier;
 import com.winemall.simulators.web.InvalidParameter;
 import java.time.Duration;
 
-/// @param time to produce one delivery
+/// @param time the production time per delivery
 /// @param parts number of deliveries of an order
-/// @param twice repeats each delivery after it was accepted
+/// @param twice whether to resend each delivery after it is accepted
 record ProductionSettings(Duration time, int parts, boolean twice) {
 
     private static final Duration TIME_MAX = Duration.ofHours(1);

@@ -5,11 +5,11 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 
 /// How a simulator treats its callers.
 ///
-/// @param delay before every answer, except while `down` or `throttle` is set
-/// @param failureRate share of requests that are answered 500 and have no effect
-/// @param down answers every request with 503
-/// @param throttle answers every request with 429
-/// @param failNext number of next requests that are answered 500, whatever the rate
+/// @param delay the delay before every response, unless `down` or `throttle` is set
+/// @param failureRate the share of requests that fail with 500 and have no effect
+/// @param down whether every request fails with 503
+/// @param throttle whether every request fails with 429
+/// @param failNext the number of upcoming requests that fail with 500, regardless of the rate
 /// @param chargeAtOnce whether the payment provider takes the money when a payment is confirmed,
 ///   instead of reserving it until it is captured
 @ConfigurationProperties("behaviour")

@@ -51,7 +51,7 @@ public final class Callback {
 
     /// Returns when the message was accepted or refused, or after the last retry.
     ///
-    /// @param message made anew for each attempt
+    /// @param message the message supplier, called for each attempt
     /// @return whether it was accepted
     public boolean post(Supplier<HttpEntity<byte[]>> message) {
         try {

@@ -23,7 +23,7 @@ public final class SignedCallback {
     private final JsonMapper json;
     private final Clock clock;
 
-    /// @param secret `whsec_` and the key in base64
+    /// @param secret the signing secret: `whsec_` and a Base64 key
     public SignedCallback(Callback mall, String secret, JsonMapper json, Clock clock) {
         this.mall = mall;
         this.secret = secret;

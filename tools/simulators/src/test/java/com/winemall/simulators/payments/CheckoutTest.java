@@ -144,8 +144,10 @@ class CheckoutTest {
         assertThat(session.refusal("o-1", AMOUNT, at.plusSeconds(600))).isNull();
         assertThat(session.refusal("o-1", AMOUNT, at.plusSeconds(601)))
                 .isEqualTo(Refusal.SESSION_EXPIRED);
-        assertThat(CheckoutPage.of(session, Locale.ENGLISH)).contains("This payment has ended");
-        assertThat(CheckoutPage.of(session, Locale.FRENCH)).contains("This payment has ended");
+        assertThat(CheckoutPage.of(session, Locale.ENGLISH))
+                .contains("This payment session has ended");
+        assertThat(CheckoutPage.of(session, Locale.FRENCH))
+                .contains("This payment session has ended");
     }
 
     @Test
