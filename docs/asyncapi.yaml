@@ -8,14 +8,14 @@ info:
 
     - The record's value is the payload as JSON. The headers are CloudEvents attributes (binary mode); `ce_type` is the message type.
     - Messages with the same key are usually in order. Retries and redrives may deliver one late, so consumers ignore events whose `version` is not newer than the last one.
-    - A message may be delivered more than once, always with the same `ce_id`. A repeated command has the same `commandId` and gets the same reply.
+    - Delivery is at least once, so consumers must be idempotent. A duplicate has the same `ce_id`. A retried command has the same `commandId` and gets the same reply.
     - New fields may be added: consumers ignore unknown fields. Optional fields are absent, never null.
-    - Instants are in UTC, durations are like `PT5M`, amounts of money are in won.
+    - Timestamps are in UTC, durations are ISO 8601 (`PT5M`), and amounts are in minor units of the shop's currency.
 defaultContentType: application/json
 channels:
   order.events:
     address: order.events
-    summary: Events of orders.
+    summary: Order events.
     description: "Key: orderId. From order-service to order-orchestrator, user-service, product-service, notification-service."
     messages:
       OrderPlaced:
@@ -150,7 +150,7 @@ channels:
         topic: order.settings
   order.outcomes:
     address: order.outcomes
-    summary: Decisions of the saga.
+    summary: Saga outcomes.
     description: "Key: orderId. From order-orchestrator to order-service, notification-service."
     messages:
       OrderCompleted:
@@ -200,7 +200,7 @@ channels:
         topic: order.replies
   product.commands:
     address: product.commands
-    summary: Commands about stock.
+    summary: Stock commands.
     description: "Key: orderId (ReserveStock, CommitStock, ReduceStock, ReleaseStock, ReturnStock, ExtendHold), saleId (EarmarkStock, AllotStock, ReduceAllotment, PromiseAllotment, ReturnAllotment). From order-orchestrator, order-service to product-service."
     messages:
       ReserveStock:
@@ -231,7 +231,7 @@ channels:
         topic: product.commands
   product.events:
     address: product.events
-    summary: Events of products.
+    summary: Product events.
     description: "Key: productId. From product-service to notification-service, order-service."
     messages:
       PackSizeChanged:
@@ -252,7 +252,7 @@ channels:
         topic: product.events
   product.replenishments:
     address: product.replenishments
-    summary: Requests to the supplier that failed.
+    summary: Failed supplier requests.
     description: "Key: productId. From product-service to product-service."
     messages:
       RequestReplenishment:
@@ -263,7 +263,7 @@ channels:
         topic: product.replenishments
   coupon.commands:
     address: coupon.commands
-    summary: Commands about the coupons of orders.
+    summary: Coupon commands.
     description: "Key: orderId. From order-orchestrator to coupon-service."
     messages:
       CheckCoupon:
@@ -278,7 +278,7 @@ channels:
         topic: coupon.commands
   coupon.events:
     address: coupon.events
-    summary: Events of coupon claims.
+    summary: Coupon claim events.
     description: "Key: customerId. From coupon-service to notification-service, order-service."
     messages:
       CouponAssigned:
@@ -328,7 +328,7 @@ channels:
         topic: orchestrator.replies
   user.events:
     address: user.events
-    summary: Events of members.
+    summary: Member events.
     description: "Key: customerId. From user-service to notification-service, order-service, coupon-service."
     messages:
       CustomerRegistered:
@@ -345,7 +345,7 @@ channels:
         topic: user.events
   user.links:
     address: user.links
-    summary: Requests for mails with a secret link.
+    summary: Requests for emails with a secret link.
     description: "Key: customerId. From user-service to notification-service."
     messages:
       EmailConfirmationRequested:
@@ -417,7 +417,7 @@ operations:
     action: receive
     channel:
       $ref: "#/channels/order.events"
-    summary: "Sends e-mails about payment, shipment, pick-up and withdrawals, and webhooks."
+    summary: "Sends emails about payment, shipment, pick-up and withdrawals, and webhooks."
     tags:
       - name: notification-service
     messages:
@@ -458,7 +458,7 @@ operations:
     action: receive
     channel:
       $ref: "#/channels/order.queues"
-    summary: "Sends e-mails about joining a waitlist, and about its end."
+    summary: "Sends emails about joining a waitlist, and about its end."
     tags:
       - name: notification-service
   order-service.send.order.invoices:
@@ -472,7 +472,7 @@ operations:
     action: receive
     channel:
       $ref: "#/channels/order.invoices"
-    summary: "Sends an e-mail with the PDF, and a webhook."
+    summary: "Sends an email with the PDF, and a webhook."
     tags:
       - name: notification-service
   order-service.send.order.settings:
@@ -535,7 +535,7 @@ operations:
     action: receive
     channel:
       $ref: "#/channels/order.outcomes"
-    summary: Sends e-mails about acceptance and cancellation.
+    summary: Sends emails about acceptance and cancellation.
     tags:
       - name: notification-service
     messages:
@@ -563,7 +563,7 @@ operations:
     action: send
     channel:
       $ref: "#/channels/order.replies"
-    summary: Starts the time to pay of a ballot's winner.
+    summary: Starts the payment window of a ballot's winner.
     tags:
       - name: notification-service
     messages:
@@ -620,7 +620,7 @@ operations:
     action: receive
     channel:
       $ref: "#/channels/product.events"
-    summary: "Sends e-mails to subscribers, stock managers and ad managers."
+    summary: "Sends emails to subscribers, stock managers and ad managers."
     tags:
       - name: notification-service
   order-service.receive.product.events:
@@ -636,7 +636,7 @@ operations:
     action: send
     channel:
       $ref: "#/channels/product.replenishments"
-    summary: Sends a failed request to the dead letters. Version 1 also sends new ones.
+    summary: Sends a failed request to the dead-letter queue. Version 1 also sends new ones.
     tags:
       - name: product-service
   product-service.receive.product.replenishments:
@@ -671,7 +671,7 @@ operations:
     action: receive
     channel:
       $ref: "#/channels/coupon.events"
-    summary: "Sends e-mails about new coupons, and about joining a waitlist and its end."
+    summary: "Sends emails about new coupons, and about joining a waitlist and its end."
     tags:
       - name: notification-service
   order-service.receive.coupon.events:
@@ -685,7 +685,7 @@ operations:
     action: send
     channel:
       $ref: "#/channels/orchestrator.replies"
-    summary: Replies to commands about stock.
+    summary: Replies to stock commands.
     tags:
       - name: product-service
     messages:
@@ -702,7 +702,7 @@ operations:
     action: send
     channel:
       $ref: "#/channels/orchestrator.replies"
-    summary: Replies to commands about coupons.
+    summary: Replies to coupon commands.
     tags:
       - name: coupon-service
     messages:
@@ -728,7 +728,7 @@ operations:
     action: receive
     channel:
       $ref: "#/channels/user.events"
-    summary: "Stores the address, language, groups and consent for e-mails."
+    summary: "Stores the address, language, groups and consent for emails."
     tags:
       - name: notification-service
     messages:
@@ -765,7 +765,7 @@ operations:
     action: receive
     channel:
       $ref: "#/channels/user.links"
-    summary: Sends the mails.
+    summary: Sends the emails.
     tags:
       - name: notification-service
 components:
@@ -815,11 +815,11 @@ components:
           paymentWindow:
             type: string
             format: duration
-            description: time to pay after the order is accepted
+            description: the time to pay after the order is accepted
           reservationWindow:
             type: string
             format: duration
-            description: time to pay if the order was backordered
+            description: the time to pay if the order was backordered
           waitUntil:
             type: string
             format: date-time
@@ -831,10 +831,10 @@ components:
             title: DeliveryRate
             allOf:
               - $ref: "#/components/schemas/DeliveryRate"
-            description: "the rate, fixed when the order is placed; absent if it is not sent, or free"
+            description: "the delivery rate, fixed when the order is placed; absent if the order is not shipped or delivery is free"
           zone:
             type: string
-            description: "of the shop, such as Asia/Seoul: a window of an hour or more does not end in its night"
+            description: "the shop's time zone, such as Asia/Seoul; a window of an hour or more never ends at night there"
           won:
             type: boolean
             description: "true if the order was won in a ballot, and otherwise absent"
@@ -907,7 +907,7 @@ components:
             zone: Asia/Seoul
     PaymentExtended:
       name: PaymentExtended
-      description: The customer has more time to pay.
+      description: The payment deadline was extended.
       headers:
         type: object
         properties:
@@ -936,7 +936,7 @@ components:
           heldUntil:
             type: string
             format: date-time
-            description: when the hold of the stock expires
+            description: when the stock hold expires
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -981,7 +981,7 @@ components:
           paymentDueAt:
             type: string
             format: date-time
-            description: end of the payment window
+            description: the payment deadline
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -1030,13 +1030,13 @@ components:
           amount:
             type: integer
             format: int64
-            description: "what is left to pay, in minor units"
+            description: "the outstanding balance, in minor units"
           paymentDueAt:
             type: string
             format: date-time
           code:
             type: string
-            description: shown by the customer at the counter; it and the store are absent for a transfer
+            description: the pick-up code shown by the customer at the counter; it and the store are absent for a transfer
           storeName:
             $ref: "#/components/schemas/LocalizedText"
           storeAddress:
@@ -1050,7 +1050,7 @@ components:
             type: array
             items:
               $ref: "#/components/schemas/PricedLine"
-            description: what is set aside; absent in messages of version 1.0.0
+            description: the reserved lines; absent in messages of version 1.0.0
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -1128,19 +1128,19 @@ components:
           amount:
             type: integer
             format: int64
-            description: "what is left to pay, in minor units; 0 if a paid order no longer lacks money"
+            description: "the outstanding balance, in minor units; 0 if a paid order is no longer underpaid"
           paymentDueAt:
             type: string
             format: date-time
-            description: "absent for a paid order that lacks money, because it has no deadline"
+            description: the payment deadline; absent for a paid order with an outstanding balance
           code:
             type: string
-            description: "shown by the customer at the counter, if the order has one"
+            description: "the pick-up code shown by the customer at the counter, if the order has one"
           newAccount:
             title: TransferAccount
             allOf:
               - $ref: "#/components/schemas/TransferAccount"
-            description: present only if the bank account has changed
+            description: the new bank account; present only if it has changed
           revisedAt:
             type: string
             format: date-time
@@ -1215,7 +1215,7 @@ components:
             updatedAt: "2026-01-02T03:04:05.006007Z"
     MoneyRecorded:
       name: MoneyRecorded
-      description: "Staff have recorded money that did not go through the payment provider, or have withdrawn such an entry. Amounts are in minor units."
+      description: "Staff recorded an offline payment transaction, or reversed such an entry. Amounts are in minor units."
       headers:
         type: object
         properties:
@@ -1252,14 +1252,14 @@ components:
           missing:
             type: integer
             format: int64
-            description: what the customer still has to pay afterwards
+            description: the outstanding balance afterwards
           surplus:
             type: integer
             format: int64
-            description: what staff have to give back afterwards
+            description: the overpayment that staff must refund afterwards
           by:
             type: string
-            description: the name of the member of staff
+            description: the name of the staff member
           recordedAt:
             type: string
             format: date-time
@@ -1267,7 +1267,7 @@ components:
             title: OrderId
             allOf:
               - $ref: "#/components/schemas/OrderId"
-            description: the new order that this lapsed one's money pays for; else absent
+            description: the new order to which this lapsed order's payment was moved; otherwise absent
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -1370,11 +1370,11 @@ components:
           units:
             type: integer
             format: int32
-            description: "sum over all lines, in which a case counts once"
+            description: "the sum over all lines, in which a case counts once"
           total:
             type: integer
             format: int64
-            description: in minor units
+            description: the order total in minor units
           paidAt:
             type: string
             format: date-time
@@ -1382,7 +1382,7 @@ components:
             $ref: "#/components/schemas/Purchase"
           again:
             type: boolean
-            description: true if staff have withdrawn an earlier payment of the order; else absent
+            description: true if staff have withdrawn an earlier payment of the order; otherwise absent
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -1607,10 +1607,10 @@ components:
             title: CancelReason
             allOf:
               - $ref: "#/components/schemas/CancelReason"
-            description: "CUSTOMER_REQUEST, OPERATOR or OVERDUE. An order whose payment staff have withdrawn can also end with PAYMENT_TIMEOUT or SOLD_AT_COUNTER"
+            description: "the cancellation reason: CUSTOMER_REQUEST, OPERATOR or OVERDUE. An order whose payment staff have withdrawn can also end with PAYMENT_TIMEOUT or SOLD_AT_COUNTER"
           note:
             type: string
-            description: comment of the customer or operator
+            description: the customer's or operator's comment
           requestedAt:
             type: string
             format: date-time
@@ -1618,10 +1618,10 @@ components:
             type: array
             items:
               $ref: "#/components/schemas/OrderLine"
-            description: refunded units that are not sold again; absent if there are none
+            description: the refunded units that are not restocked; absent if there are none
           message:
             type: string
-            description: what an operator wrote for the customer
+            description: the operator's message to the customer
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -1649,7 +1649,7 @@ components:
             requestedAt: "2026-01-02T03:04:05.006007Z"
     OrderReduced:
       name: OrderReduced
-      description: A part of the order was cancelled or refunded; the order goes on with the rest. Sent again until the saga has published `OrderStockReduced`.
+      description: "The order was partially cancelled or refunded, and continues with the remaining items. Sent again until the saga has published `OrderStockReduced`."
       headers:
         type: object
         properties:
@@ -1686,18 +1686,18 @@ components:
             type: array
             items:
               $ref: "#/components/schemas/ReducedLine"
-            description: what the order has left of each wine
+            description: the remaining quantity of each wine
           total:
             type: integer
             format: int64
-            description: "of the rest, in minor units"
+            description: "the remaining total, in minor units"
           reducedAt:
             type: string
             format: date-time
           repriced:
             type: integer
             format: int64
-            description: "by how much the rest has become dearer, in minor units, because it no longer reaches the minimum of its coupon or of free delivery; absent if it has not"
+            description: "the price increase of the remaining items, in minor units, because they no longer reach the coupon minimum or the free delivery threshold; absent if there is none"
           couponLapsed:
             type: boolean
             description: "whether the order has lost all of its discount in this way, so that its coupon is to be returned"
@@ -1774,7 +1774,7 @@ components:
             couponLapsed: true
     AddressChanged:
       name: AddressChanged
-      description: "A paid order goes to another address, or has another note for the courier."
+      description: The delivery address or courier note of a paid order changed.
       headers:
         type: object
         properties:
@@ -1802,13 +1802,13 @@ components:
             $ref: "#/components/schemas/CustomerId"
           byStaff:
             type: boolean
-            description: else by the customer
+            description: whether staff made the change rather than the customer
           changedAt:
             type: string
             format: date-time
           deliveryAddress:
             type: string
-            description: "as in [Purchase]"
+            description: "the delivery address on one line, without name and phone"
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -1827,7 +1827,7 @@ components:
             deliveryAddress: "1 Sejong-daero, Seoul 04524"
     OrderShipped:
       name: OrderShipped
-      description: The order was handed to the carrier. Sent again when a parcel is added.
+      description: The order was handed to the carrier. Resent when a parcel is added.
       headers:
         type: object
         properties:
@@ -1862,17 +1862,17 @@ components:
             format: date-time
           corrected:
             type: boolean
-            description: whether an earlier event had the wrong carrier or number
+            description: whether an earlier event had the wrong carrier or tracking number
           parcels:
             type: array
             items:
               $ref: "#/components/schemas/Parcel"
-            description: "all of them, and at least one"
+            description: all parcels of the order; at least one
           lines:
             type: array
             items:
               $ref: "#/components/schemas/PricedLine"
-            description: what was sent
+            description: the shipped lines
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -2073,7 +2073,7 @@ components:
             withdrawnAt: "2026-01-02T03:04:05.006007Z"
     StoreMoved:
       name: StoreMoved
-      description: The store in which the order is to be collected has a new address.
+      description: The order's pick-up store has a new address.
       headers:
         type: object
         properties:
@@ -2224,7 +2224,7 @@ components:
             addedAt: "2026-01-02T03:04:05.006007Z"
     WithdrawalRequested:
       name: WithdrawalRequested
-      description: "The customer has declared the withdrawal from the purchase of these units, and will give them back."
+      description: "The customer exercised the right of withdrawal for these units, and will return them."
       headers:
         type: object
         properties:
@@ -2258,7 +2258,7 @@ components:
             title: ReturnReason
             allOf:
               - $ref: "#/components/schemas/ReturnReason"
-            description: absent counts as a change of mind
+            description: the return reason; absent means a change of mind
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -2368,7 +2368,7 @@ components:
             endedAt: "2026-01-02T03:04:05.006007Z"
     OrderReady:
       name: OrderReady
-      description: The order waits for its customer in a shop.
+      description: The order is ready for pick-up.
       headers:
         type: object
         properties:
@@ -2400,7 +2400,7 @@ components:
             $ref: "#/components/schemas/CustomerId"
           code:
             type: string
-            description: shown by the customer to collect it
+            description: the pick-up code
           storeName:
             $ref: "#/components/schemas/LocalizedText"
           storeAddress:
@@ -2410,7 +2410,7 @@ components:
           collectBy:
             type: string
             format: date-time
-            description: afterwards the order is cancelled
+            description: "the pick-up deadline, after which the order is cancelled"
           readyAt:
             type: string
             format: date-time
@@ -2537,7 +2537,7 @@ components:
           amount:
             type: integer
             format: int64
-            description: in minor units
+            description: the refund amount in minor units
           refundedAt:
             type: string
             format: date-time
@@ -2546,10 +2546,10 @@ components:
             description: "how staff paid it, in their words for the customer; absent if the payment provider did"
           message:
             type: string
-            description: what staff wrote for the customer
+            description: the staff message to the customer
           inFull:
             type: boolean
-            description: "whether, with all refunds so far, nothing of the payment is kept"
+            description: whether the payment is now fully refunded
           removed:
             type: array
             items:
@@ -2563,11 +2563,11 @@ components:
           repriced:
             type: integer
             format: int64
-            description: as in `OrderReduced`; the refund is smaller by this amount
+            description: "the price increase described in `OrderReduced`, which is deducted from the refund"
           deduction:
             type: integer
             format: int64
-            description: "what staff have chosen not to refund for the removed units, in minor units; absent if there is none"
+            description: "the amount that staff chose not to refund for the removed units, in minor units; absent if there is none"
           delivery:
             type: integer
             format: int64
@@ -2712,10 +2712,10 @@ components:
           amount:
             type: integer
             format: int64
-            description: in minor units
+            description: the refund amount in minor units
           reason:
             type: string
-            description: the provider's
+            description: the reason given by the payment provider
           wasConfirmed:
             type: boolean
             description: whether `OrderRefunded` was sent for it before
@@ -2740,7 +2740,7 @@ components:
             failedAt: "2026-01-02T03:04:05.006007Z"
     PaymentDisputed:
       name: PaymentDisputed
-      description: The customer's bank disputes the payment. The order is not sent meanwhile.
+      description: The customer's bank disputes the payment. The order is not shipped meanwhile.
       headers:
         type: object
         properties:
@@ -2766,10 +2766,10 @@ components:
           amount:
             type: integer
             format: int64
-            description: in minor units
+            description: the disputed amount in minor units
           reason:
             type: string
-            description: the provider's
+            description: the reason given by the payment provider
           respondBy:
             type: string
             format: date-time
@@ -2802,7 +2802,7 @@ components:
             disputedAt: "2026-01-02T03:04:05.006007Z"
     PaymentChargedBack:
       name: PaymentChargedBack
-      description: "The customer's bank has decided a dispute for the customer, and has taken money back."
+      description: The customer's bank decided a dispute in the customer's favour and charged the payment back.
       headers:
         type: object
         properties:
@@ -2828,10 +2828,10 @@ components:
           amount:
             type: integer
             format: int64
-            description: in minor units
+            description: the chargeback amount in minor units
           inFull:
             type: boolean
-            description: whether the shop keeps nothing of the payment
+            description: whether nothing of the payment remains
           chargedBackAt:
             type: string
             format: date-time
@@ -2875,13 +2875,13 @@ components:
             $ref: "#/components/schemas/CustomerId"
           outcome:
             type: string
-            description: "as answered to the customer, such as ADMITTED or SOLD_OUT"
+            description: "the outcome returned to the customer, such as ADMITTED or SOLD_OUT"
           orderId:
             $ref: "#/components/schemas/OrderId"
           number:
             type: integer
             format: int64
-            description: "position among the admitted customers, from 1"
+            description: the 1-based position among the admitted customers
           decidedAt:
             type: string
             format: date-time
@@ -2935,12 +2935,12 @@ components:
           ticket:
             type: integer
             format: int64
-            description: "0 for the whole offer; if its other wines stay, the number of the wine, from 1"
+            description: "the 1-based number of the cancelled wine, or 0 if the whole offer was cancelled"
           eventName:
             type: string
           message:
             type: string
-            description: the merchant's words
+            description: the merchant's message
           at:
             type: string
             format: date-time
@@ -3006,7 +3006,7 @@ components:
           position:
             type: integer
             format: int64
-            description: from 1
+            description: the 1-based waitlist position
           at:
             type: string
             format: date-time
@@ -3100,7 +3100,7 @@ components:
               ko: 샤또 마고 2015
     AllocationOffered:
       name: AllocationOffered
-      description: Units of an allocation are the customer's until a time. Sent again for another quantity.
+      description: The customer was offered units of an allocation until a deadline. Resent if the quantity changes.
       headers:
         type: object
         properties:
@@ -3133,11 +3133,11 @@ components:
             type: array
             items:
               $ref: "#/components/schemas/OfferedShare"
-            description: one for each wine that is on offer to the customer
+            description: one share per wine offered to the customer
           minimumBottles:
             type: integer
             format: int32
-            description: that the customer's order must have; absent if there is no minimum
+            description: the minimum order size in bottles; absent if there is none
           until:
             type: string
             format: date-time
@@ -3146,7 +3146,7 @@ components:
             format: date-time
           message:
             type: string
-            description: "the merchant's words about the offer, if there are any"
+            description: "the merchant's message about the offer, if any"
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -3215,7 +3215,7 @@ components:
             message: A great year.
     AllocationEnding:
       name: AllocationEnding
-      description: "The time to decide ends soon, and the customer has not."
+      description: "The allocation offer expires soon, and the customer has not decided."
       headers:
         type: object
         properties:
@@ -3251,7 +3251,7 @@ components:
           minimumBottles:
             type: integer
             format: int32
-            description: that the customer's order must have; absent if there is no minimum
+            description: the minimum order size in bottles; absent if there is none
           until:
             type: string
             format: date-time
@@ -3398,7 +3398,7 @@ components:
           ticket:
             type: integer
             format: int64
-            description: "`at` in microseconds since 1970, so that each change has a number of its own"
+            description: "the value of `at` in microseconds since the Unix epoch, so that each change has a number of its own"
           eventName:
             type: string
           items:
@@ -3470,7 +3470,7 @@ components:
           ticket:
             type: integer
             format: int64
-            description: '`at` in microseconds since 1970'
+            description: the value of `at` in microseconds since the Unix epoch
           eventName:
             type: string
           at:
@@ -3521,7 +3521,7 @@ components:
           ticket:
             type: integer
             format: int64
-            description: "0: each customer is told once"
+            description: "the notice number; always 0, because each customer is notified once"
           eventName:
             type: string
           listHash:
@@ -3556,7 +3556,7 @@ components:
             at: "2026-01-02T03:04:05.006007Z"
     BallotLost:
       name: BallotLost
-      description: The customer's lot has won nothing in the draw of a ballot.
+      description: The customer did not win in the ballot draw.
       headers:
         type: object
         properties:
@@ -3583,13 +3583,13 @@ components:
           ticket:
             type: integer
             format: int64
-            description: "0: each customer is told once"
+            description: "the notice number; always 0, because each customer is notified once"
           eventName:
             type: string
           until:
             type: string
             format: date-time
-            description: bottles that winners do not pay for go to the next lots until then
+            description: the time until which unpaid bottles pass to the next lots
           excluded:
             type: boolean
             description: "whether staff have excluded the entry, so that it can win nothing later"
@@ -3665,7 +3665,7 @@ components:
           until:
             type: string
             format: date-time
-            description: a lot without an order gets bottles that come back until then
+            description: the time until which a lot without an order can receive released bottles
           at:
             type: string
             format: date-time
@@ -3729,16 +3729,16 @@ components:
           ticket:
             type: integer
             format: int64
-            description: '`at` in microseconds since 1970'
+            description: the value of `at` in microseconds since the Unix epoch
           eventName:
             type: string
           reason:
             type: string
-            description: the words of staff
+            description: the reason given by staff
           until:
             type: string
             format: date-time
-            description: the exclusion can be taken back until then
+            description: the deadline for reversing the exclusion
           at:
             type: string
             format: date-time
@@ -3761,7 +3761,7 @@ components:
             at: "2026-01-02T03:04:05.006007Z"
     BallotEntryReadmitted:
       name: BallotEntryReadmitted
-      description: Staff have taken the exclusion of the customer's entry back.
+      description: Staff reversed the exclusion of the customer's entry.
       headers:
         type: object
         properties:
@@ -3786,7 +3786,7 @@ components:
           ticket:
             type: integer
             format: int64
-            description: '`at` in microseconds since 1970'
+            description: the value of `at` in microseconds since the Unix epoch
           eventName:
             type: string
           at:
@@ -3893,7 +3893,7 @@ components:
             format: uuid
           number:
             type: string
-            description: as printed on the document
+            description: "the invoice or credit note number, as printed"
           kind:
             $ref: "#/components/schemas/InvoiceKind"
           orderId:
@@ -3903,10 +3903,10 @@ components:
           total:
             type: integer
             format: int64
-            description: "with VAT, in minor units; it is positive for a credit note, too"
+            description: "the total including VAT, in minor units; positive for credit notes too"
           corrects:
             type: string
-            description: the number of the invoice that it corrects or replaces; else absent
+            description: the number of the invoice that it corrects or replaces; otherwise absent
           issuedAt:
             type: string
             format: date-time
@@ -3939,7 +3939,7 @@ components:
             issuedAt: "2026-01-02T03:30:00Z"
     SettingsChanged:
       name: SettingsChanged
-      description: "The merchant's settings after a change, sent by order-service. Each message has all saved sections, so a consumer needs only the one with the highest version."
+      description: "The merchant's settings after a change, sent by order-service. Each message is a snapshot of all saved sections, so a consumer needs only the one with the highest version."
       headers:
         type: object
         properties:
@@ -3957,7 +3957,7 @@ components:
         properties:
           shop:
             type: string
-            description: "the same in all messages, so that they share a partition"
+            description: "the partition key, which is the same in all messages"
           version:
             type: integer
             format: int64
@@ -3968,7 +3968,7 @@ components:
             title: NewBankAccount
             allOf:
               - $ref: "#/components/schemas/NewBankAccount"
-            description: present only in the first message about the change that has saved it
+            description: the new bank account; present only in the first message about the change that has saved it
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -4036,30 +4036,30 @@ components:
           subtotal:
             type: integer
             format: int64
-            description: in minor units
+            description: the subtotal in minor units
           discount:
             type: integer
             format: int64
-            description: in minor units
+            description: the discount in minor units
           total:
             type: integer
             format: int64
-            description: "amount to pay in minor units: subtotal - discount + delivery cost"
+            description: "the amount to pay in minor units: subtotal - discount + delivery cost"
           servedFromQueue:
             type: boolean
           paymentDueAt:
             type: string
             format: date-time
-            description: end of the payment window
+            description: the payment deadline
           couponMinimum:
             type: integer
             format: int64
-            description: "the subtotal that the redeemed coupon demands, in minor units; absent if there is none"
+            description: "the subtotal that the redeemed coupon requires, in minor units; absent if there is none"
           saleId:
             title: SaleId
             allOf:
               - $ref: "#/components/schemas/SaleId"
-            description: the sale that the order comes from; absent for the shelf
+            description: the sale that the order comes from; absent for the catalogue
           won:
             type: boolean
             description: "true if the order was won in a ballot, and otherwise absent"
@@ -4141,7 +4141,7 @@ components:
             won: true
     OrderAwaitingStock:
       name: OrderAwaitingStock
-      description: The order is backordered. Sent again when its position changes.
+      description: The order is backordered. Resent when its position changes.
       headers:
         type: object
         properties:
@@ -4175,7 +4175,7 @@ components:
           position:
             type: integer
             format: int32
-            description: from 1
+            description: the 1-based position in the backorder queue
           waitUntil:
             type: string
             format: date-time
@@ -4270,13 +4270,13 @@ components:
           version:
             type: integer
             format: int64
-            description: "of the saga, which does not change by this"
+            description: "the saga version, which this outcome does not change"
           customerId:
             $ref: "#/components/schemas/CustomerId"
           orderVersion:
             type: integer
             format: int64
-            description: version of the order after the adjustment
+            description: the order version after the adjustment
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -4330,19 +4330,19 @@ components:
             title: CouponProblem
             allOf:
               - $ref: "#/components/schemas/CouponProblem"
-            description: for COUPON_REJECTED
+            description: "the rejection reason, for COUPON_REJECTED"
           note:
             type: string
-            description: comment of the customer or operator
+            description: the customer's or operator's comment
           at:
             type: string
             format: date-time
           message:
             type: string
-            description: what an operator wrote for the customer
+            description: the operator's message to the customer
           replacement:
             type: boolean
-            description: true if the order was to send bottles of another one again; else absent
+            description: true if this was a replacement order; otherwise absent
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -4397,7 +4397,7 @@ components:
             at: "2026-01-02T03:04:05.006007Z"
     StockEarmarked:
       name: StockEarmarked
-      description: So many units are set aside for the planned sale. Sent again with the same command id when it has more.
+      description: Units are earmarked for the planned sale. Resent with the same command ID when the quantity grows.
       headers:
         type: object
         properties:
@@ -4459,20 +4459,20 @@ components:
           quantity:
             type: integer
             format: int32
-            description: includes the units that `ReduceAllotment` has taken out
+            description: "the allotted units, including those that `ReduceAllotment` has removed"
           price:
             type: integer
             format: int64
-            description: of one unit in minor units
+            description: the unit price in minor units
           wine:
             title: LocalizedText
             allOf:
               - $ref: "#/components/schemas/LocalizedText"
-            description: its title; absent only if the reply is repeated after the sale has ended and its wine was deleted
+            description: the wine's title; absent only if the reply is resent after the sale has ended and its wine was deleted
           unitMl:
             type: integer
             format: int32
-            description: the millilitres in one unit; absent if the title is
+            description: the millilitres in one unit; absent if the title is absent
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -4499,7 +4499,7 @@ components:
             unitMl: 750
     AllotmentReduced:
       name: AllotmentReduced
-      description: The allotment has become smaller.
+      description: The allotment was reduced.
       headers:
         type: object
         properties:
@@ -4538,7 +4538,7 @@ components:
             quantity: 14
     EarmarkTaken:
       name: EarmarkTaken
-      description: Units that were set aside for the planned sale have been sold at the counter. This has the id of the sale's `EarmarkStock`.
+      description: Units that were set aside for the planned sale have been sold at the counter. This has the ID of the sale's `EarmarkStock`.
       headers:
         type: object
         properties:
@@ -4691,7 +4691,7 @@ components:
           unitsOfHeir:
             type: integer
             format: int32
-            description: "all that the target release has now, counted as in `StockAllotted`, if the command named one"
+            description: "the target release's new total, counted as in `StockAllotted`, if the command named one"
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -4713,7 +4713,7 @@ components:
             unitsOfHeir: 138
     HoldExtended:
       name: HoldExtended
-      description: The order's units are held for longer.
+      description: The order's stock hold was extended.
       headers:
         type: object
         properties:
@@ -4736,7 +4736,7 @@ components:
           heldUntil:
             type: string
             format: date-time
-            description: the hold does not expire before
+            description: the earliest time at which the hold expires
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -4809,12 +4809,12 @@ components:
           version:
             type: integer
             format: int64
-            description: of the product's shortage; a newer message replaces the earlier ones
+            description: the version of the product's shortage; a newer message replaces the earlier ones
           orders:
             type: array
             items:
               $ref: "#/components/schemas/OrderId"
-            description: empty once no units are missing
+            description: the affected orders; empty once no units are missing
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -4832,7 +4832,7 @@ components:
               - "0199a0b0-0000-7000-8000-000000000001"
     WinnerTold:
       name: WinnerTold
-      description: "The mail to the winner of a ballot was sent, or never will be. The time to pay starts then."
+      description: "The email to the winner of a ballot was sent, or never will be. The payment window starts then."
       headers:
         type: object
         properties:
@@ -4908,11 +4908,11 @@ components:
           holdFor:
             type: string
             format: duration
-            description: duration of the hold if the units are in stock now
+            description: the duration of the hold if the units are in stock now
           holdForWhenServed:
             type: string
             format: duration
-            description: duration of the hold once a backorder is filled
+            description: the duration of the hold once a backorder is filled
           waitUntil:
             type: string
             format: date-time
@@ -5023,12 +5023,12 @@ components:
           orderVersion:
             type: integer
             format: int64
-            description: version of the order after the adjustment
+            description: the order version after the adjustment
           left:
             type: array
             items:
               $ref: "#/components/schemas/ReducedLine"
-            description: what the order has left of each wine
+            description: the remaining quantity of each wine
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -5051,7 +5051,7 @@ components:
                 writtenOff: 1
     ReleaseStock:
       name: ReleaseStock
-      description: "The order was cancelled before its payment: release its units. Also valid if `ReserveStock` has not arrived."
+      description: "Compensating command. The order was cancelled before its payment: release its units. Also valid if `ReserveStock` has not arrived."
       headers:
         type: object
         properties:
@@ -5102,7 +5102,7 @@ components:
                 itemId: "01950000-0000-7000-8000-0000000000e2"
     ReturnStock:
       name: ReturnStock
-      description: "The order was cancelled after its payment: take its units back. Also valid if `CommitStock` has not arrived."
+      description: "Compensating command. The order was cancelled after its payment: take its units back. Also valid if `CommitStock` has not arrived."
       headers:
         type: object
         properties:
@@ -5130,7 +5130,7 @@ components:
             type: array
             items:
               $ref: "#/components/schemas/OrderLine"
-            description: units that do not come back; absent if there are none
+            description: the units that are not restocked; absent if there are none
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -5162,7 +5162,7 @@ components:
                 quantity: 1
     EarmarkStock:
       name: EarmarkStock
-      description: "Set units aside for a planned sale: those that there are now, and the missing ones as they come in. Has no effect once the sale has its allotment."
+      description: "Earmark units for a planned sale: those in stock now, and the rest as they arrive. Has no effect once the sale has its allotment."
       headers:
         type: object
         properties:
@@ -5187,7 +5187,7 @@ components:
           version:
             type: integer
             format: int32
-            description: "of the plan; a newer one replaces it, an older one has no effect"
+            description: "the plan version; a newer one replaces the plan, and an older one is ignored"
           productId:
             $ref: "#/components/schemas/ProductId"
           quantity:
@@ -5249,11 +5249,11 @@ components:
           quantity:
             type: integer
             format: int32
-            description: "includes the units that `ReduceAllotment` has taken out, so it never falls"
+            description: "the allotted units, including those that `ReduceAllotment` has removed, so the value never decreases"
           price:
             type: integer
             format: int64
-            description: of one unit in minor units; the list price if absent
+            description: the unit price in minor units; the list price if absent
           offerId:
             title: SaleId
             allOf:
@@ -5290,7 +5290,7 @@ components:
             quantity: 500
     ReduceAllotment:
       name: ReduceAllotment
-      description: "The open sale sells fewer units. The numbers are totals, so a repeated or late command has no effect. Units that orders have drawn are never taken."
+      description: "Reduce the allotment of an open sale. The numbers are running totals, so the command is idempotent and safe to deliver late. Units that orders have drawn are never taken."
       headers:
         type: object
         properties:
@@ -5314,14 +5314,14 @@ components:
           givenBack:
             type: integer
             format: int32
-            description: units that go back to the stock
+            description: the units that go back to the stock
           writtenOff:
             type: integer
             format: int32
-            description: "units that leave the stock, without being for sale in between"
+            description: "the units that leave the stock, without being for sale in between"
           reason:
             type: string
-            description: for the last units that were written off
+            description: the reason for the latest write-off
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -5345,7 +5345,7 @@ components:
             writtenOff: 0
     PromiseAllotment:
       name: PromiseAllotment
-      description: "Note how many units of the allotment are promised to customers, so that a sale at the counter takes other units first. The reply is `AllotmentReduced`, with its earlier total."
+      description: "Record how many units of the allotment are promised to customers, so that a point of sale (POS) transaction takes other units first. The reply is `AllotmentReduced`, with its earlier total."
       headers:
         type: object
         properties:
@@ -5369,7 +5369,7 @@ components:
           quantity:
             type: integer
             format: int32
-            description: includes the units that orders have drawn
+            description: "the promised units, including those that orders have drawn"
           at:
             type: string
             format: date-time
@@ -5417,7 +5417,7 @@ components:
           writtenOff:
             type: integer
             format: int32
-            description: "as in `ReduceAllotment`, which this command may overtake; absent if there are none"
+            description: "the written-off units, as in `ReduceAllotment`, which this command may overtake; absent if there are none"
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -5442,7 +5442,7 @@ components:
             writtenOff: 2
     ExtendHold:
       name: ExtendHold
-      description: "Hold an order's units for longer, unless there are backorders for one of its products."
+      description: "Extend an order's stock hold, unless there are backorders for one of its products."
       headers:
         type: object
         properties:
@@ -5471,7 +5471,7 @@ components:
           until:
             type: string
             format: date-time
-            description: when the hold is to expire; one that expires later stays as it is
+            description: the new expiry; a hold that already expires later is unchanged
           despiteQueue:
             type: boolean
             description: "whether the shop has granted the time, so that backorders do not matter"
@@ -5507,7 +5507,7 @@ components:
             despiteQueue: true
     PackSizeChanged:
       name: PackSizeChanged
-      description: The product is sold in units of so many bottles from now on. A product for which this was never sent is sold in single bottles.
+      description: The product's pack size (bottles per unit) changed. A product for which this was never sent is sold in single bottles.
       headers:
         type: object
         properties:
@@ -5528,7 +5528,7 @@ components:
           version:
             type: integer
             format: int64
-            description: "counts these events of the product, apart from those about its stock"
+            description: "the pack size version, independent of the stock version"
           packSize:
             type: integer
             format: int32
@@ -5618,7 +5618,7 @@ components:
           available:
             type: integer
             format: int32
-            description: units that are for sale now
+            description: the units that are for sale now
           at:
             type: string
             format: date-time
@@ -5894,7 +5894,7 @@ components:
             requestedAt: "2026-01-02T03:04:05.006007Z"
     CheckCoupon:
       name: CheckCoupon
-      description: Say whether the customer could use the coupon now. Other orders may use it meanwhile.
+      description: Check whether the customer could use the coupon now. Other orders may use it meanwhile.
       headers:
         type: object
         properties:
@@ -5964,7 +5964,7 @@ components:
           subtotal:
             type: integer
             format: int64
-            description: "price of all lines in minor units, from which the discount is calculated"
+            description: "the price of all lines in minor units, from which the discount is calculated"
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -5982,7 +5982,7 @@ components:
             subtotal: 989000
     ReturnCoupon:
       name: ReturnCoupon
-      description: "The order was cancelled: make the coupon usable again. Also valid if `RedeemCoupon` has not arrived."
+      description: "Compensating command. The order was cancelled: make the coupon usable again. Also valid if `RedeemCoupon` has not arrived."
       headers:
         type: object
         properties:
@@ -6107,10 +6107,10 @@ components:
           position:
             type: integer
             format: int64
-            description: from 1
+            description: the 1-based waitlist position
           campaignName:
             type: string
-            description: "only when the member has just joined, not when the waitlist has moved"
+            description: "the campaign name; present only when the member has just joined, not when the waitlist has moved"
           at:
             type: string
             format: date-time
@@ -6276,7 +6276,7 @@ components:
             title: CancelReason
             allOf:
               - $ref: "#/components/schemas/CancelReason"
-            description: "STOCK_OUT, PRODUCT_NOT_FOUND, WAIT_EXPIRED, INELIGIBLE, or OVERDUE if the order was already released"
+            description: "the rejection reason: STOCK_OUT, PRODUCT_NOT_FOUND, WAIT_EXPIRED, INELIGIBLE, or OVERDUE if the order was already released"
           shortages:
             type: array
             items:
@@ -6324,7 +6324,7 @@ components:
                 available: 1
     StockAwaited:
       name: StockAwaited
-      description: "The order is backordered. Sent again when its position changes, and followed by `StockReserved` or `StockRejected` with the same command id."
+      description: "The order is backordered. Resent when its position changes, and followed by `StockReserved` or `StockRejected` with the same command ID."
       headers:
         type: object
         properties:
@@ -6354,7 +6354,7 @@ components:
           position:
             type: integer
             format: int32
-            description: from 1
+            description: the 1-based position in the backorder queue
           waitUntil:
             type: string
             format: date-time
@@ -6443,7 +6443,7 @@ components:
           orderVersion:
             type: integer
             format: int64
-            description: as in the command
+            description: the order version from the command
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -6492,7 +6492,7 @@ components:
             orderId: "0199a0b0-0000-7000-8000-000000000001"
     StockTaken:
       name: StockTaken
-      description: "Units that were held for the unpaid order have been sold at the counter. This is sent at once with the id of the order's `ReserveStock`, and is also the reply to a later `ReserveStock` or `CommitStock`."
+      description: "Units that were held for the unpaid order have been sold at the counter. This is sent at once with the ID of the order's `ReserveStock`, and is also the reply to a later `ReserveStock` or `CommitStock`."
       headers:
         type: object
         properties:
@@ -6647,11 +6647,11 @@ components:
           discount:
             type: integer
             format: int64
-            description: "in minor units, at most the subtotal"
+            description: "the discount in minor units, at most the subtotal"
           minimumSubtotal:
             type: integer
             format: int64
-            description: "that the coupon demands, in minor units; absent if it has none"
+            description: "the coupon's minimum subtotal, in minor units; absent if it has none"
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -6710,7 +6710,7 @@ components:
             problem: NOT_YOURS
     CouponReturned:
       name: CouponReturned
-      description: The order uses no coupon any more. A late `RedeemCoupon` for it will be rejected.
+      description: The order no longer uses a coupon. A late `RedeemCoupon` for it will be rejected.
       headers:
         type: object
         properties:
@@ -6774,7 +6774,7 @@ components:
             type: string
           locale:
             type: string
-            description: "a code such as `ko` or `en`: language of the member's e-mails"
+            description: "the language of the member's emails, such as `ko` or `en`"
           at:
             type: string
             format: date-time
@@ -6963,7 +6963,7 @@ components:
             title: Contact
             allOf:
               - $ref: "#/components/schemas/Contact"
-            description: may be kept only while the shop owes the customer money or wine; absent if a repair repeats the event after the account is gone
+            description: "the contact details, which may be kept only while the shop owes the customer money or wine; absent if a repair republishes the event after the account is gone"
       bindings:
         kafka:
           bindingVersion: "0.5.0"
@@ -6988,7 +6988,7 @@ components:
               locale: en
     EmailConfirmationRequested:
       name: EmailConfirmationRequested
-      description: "A member has to confirm an e-mail address: the one they signed up with, or a new one."
+      description: "A member has to confirm an email address: the one they signed up with, or a new one."
       headers:
         type: object
         properties:
@@ -7014,15 +7014,15 @@ components:
             format: int64
           email:
             type: string
-            description: where the link is sent
+            description: the address to which the link is sent
           previousEmail:
             type: string
-            description: gets a notice that the new address will replace it
+            description: "the old address, which is notified that it will be replaced"
           locale:
             type: string
           token:
             type: string
-            description: for the link `/confirm?token=`
+            description: the encrypted token for the link `/confirm?token=`
           at:
             type: string
             format: date-time
@@ -7053,7 +7053,7 @@ components:
             at: "2026-01-02T03:04:05.006007Z"
     PasswordResetRequested:
       name: PasswordResetRequested
-      description: A member has forgotten their password.
+      description: A member requested a password reset.
       headers:
         type: object
         properties:
@@ -7083,7 +7083,7 @@ components:
             type: string
           token:
             type: string
-            description: for the link `/reset?token=`
+            description: the encrypted token for the link `/reset?token=`
           at:
             type: string
             format: date-time
@@ -7105,7 +7105,7 @@ components:
             at: "2026-01-02T03:04:05.006007Z"
     AccountClaimRequested:
       name: AccountClaimRequested
-      description: The owner of an imported account is to claim it.
+      description: The owner of an imported account is invited to claim it.
       headers:
         type: object
         properties:
@@ -7136,7 +7136,7 @@ components:
             type: string
           token:
             type: string
-            description: for the link `/claim?token=`
+            description: the encrypted token for the link `/claim?token=`
           toGroup:
             type: boolean
             description: "whether staff invite a whole group, so that the customer is not waiting for it"
@@ -7192,7 +7192,7 @@ components:
             type: string
           token:
             type: string
-            description: for the link `/staff-invitation?token=`
+            description: the encrypted token for the link `/staff-invitation?token=`
           at:
             type: string
             format: date-time
@@ -7214,7 +7214,7 @@ components:
             at: "2026-01-02T03:04:05.006007Z"
     PasskeyAdded:
       name: PasskeyAdded
-      description: "A passkey was added to a member's account. The mail links to the page that resets the password, and needs no token."
+      description: "A passkey was added to a member's account. The email links to the page that resets the password, and needs no token."
       headers:
         type: object
         properties:
@@ -7253,7 +7253,7 @@ components:
             at: "2026-01-02T03:04:05.006007Z"
     SecurityChangeMade:
       name: SecurityChangeMade
-      description: "All administrators are to be told of a change. The mail links to the console, and needs no token."
+      description: "A security-sensitive change was made, and all administrators must be notified. The email links to the console, and needs no token."
       headers:
         type: object
         properties:
@@ -7283,7 +7283,7 @@ components:
             format: int64
           name:
             type: string
-            description: of that administrator
+            description: the name of that administrator
           change:
             $ref: "#/components/schemas/SecurityChange"
           subjects:
@@ -7295,12 +7295,12 @@ components:
             type: array
             items:
               type: string
-            description: those that the key or the member gets
+            description: the roles granted to the API key or member
           formerAdministrator:
             title: CustomerId
             allOf:
               - $ref: "#/components/schemas/CustomerId"
-            description: "the member whom the change is about, if that member was an administrator before it. That member is told as well."
+            description: "the member whom the change is about, if that member was an administrator before it. That member is notified as well."
           at:
             type: string
             format: date-time
@@ -7424,11 +7424,11 @@ components:
           format: date-time
         imported:
           type: boolean
-          description: true if the decision comes from the merchant's file; no mail confirms it
+          description: true if the decision comes from the merchant's file; no email confirms it
         unsubscribeToken:
           type: string
-          description: "for the link `/api/advertising/unsubscribe?token=`. It can withdraw the consent, and do nothing else"
-      description: A member's latest decision about advertising by e-mail.
+          description: "the token for the link `/api/advertising/unsubscribe?token=`. It can withdraw the consent, and do nothing else"
+      description: A member's latest email marketing consent decision.
     CampaignId:
       title: CampaignId
       type: string
@@ -7453,7 +7453,7 @@ components:
     CommandId:
       title: CommandId
       type: string
-      description: "Identifies a command. A repeated command has the same id, and the reply contains it."
+      description: "Identifies a command and serves as its idempotency key. A retried command has the same ID, and the reply echoes it."
     Contact:
       title: Contact
       type: object
@@ -7464,16 +7464,18 @@ components:
       properties:
         email:
           type: string
+          description: the email address
         name:
           type: string
+          description: the customer's name
         locale:
           type: string
-          description: a code such as `ko` or `en`
-      description: How staff can reach a person who no longer has an account.
+          description: "a language code, such as `ko` or `en`"
+      description: The contact details of a customer whose account was deleted.
     CouponCode:
       title: CouponCode
       type: string
-      description: The code of a coupon. Only the member who received the coupon can use it.
+      description: A coupon code. Only the member who received the coupon can use it.
     CouponProblem:
       title: CouponProblem
       type: string
@@ -7489,12 +7491,12 @@ components:
       title: CustomerGroupId
       type: string
       format: uuid
-      description: Identifies one of the merchant's groups of customers.
+      description: Identifies a customer group.
     CustomerId:
       title: CustomerId
       type: string
       format: uuid
-      description: "Identifies a member. Not an e-mail address, because those change."
+      description: "Identifies a member. Not an email address, because those change."
     DeliveryPrice:
       title: DeliveryPrice
       type: object
@@ -7504,12 +7506,12 @@ components:
         upTo:
           type: integer
           format: int32
-          description: the most bottles that it holds; absent for any number
+          description: the maximum number of bottles in the parcel; absent if unlimited
         cost:
           type: integer
           format: int64
-          description: in minor units
-      description: The price of one parcel.
+          description: "the price, in minor units of the shop's currency"
+      description: The delivery price of one parcel.
     DeliveryRate:
       title: DeliveryRate
       type: object
@@ -7518,17 +7520,17 @@ components:
       properties:
         zone:
           type: string
-          description: its name; absent if the shop has one price for all places
+          description: the zone name; absent if the shop has a flat rate
         prices:
           type: array
           items:
             $ref: "#/components/schemas/DeliveryPrice"
-          description: from the smallest parcel to the largest
+          description: "the prices, from the smallest parcel to the largest"
         freeFrom:
           type: integer
           format: int64
-          description: "the price of the wines, in minor units and before a coupon, from which delivery is free"
-      description: "What delivery costs in one zone (ADR 83). An order keeps the rate of its zone, and both the saga and order-service compute with it."
+          description: "the free delivery threshold: a subtotal in minor units, before any coupon"
+      description: "The delivery rate of one zone (ADR 83). An order keeps the rate of its zone, and both the saga and order-service compute with it."
     EnteredItem:
       title: EnteredItem
       type: object
@@ -7544,7 +7546,7 @@ components:
           type: integer
           format: int32
           description: the bottles in one unit; absent for single bottles
-      description: What an entry asks of one wine of a ballot.
+      description: The quantity of one wine that a ballot entry requests.
     InvoiceKind:
       title: InvoiceKind
       type: string
@@ -7559,7 +7561,7 @@ components:
         - RECEIVED
         - GIVEN_BACK
         - WITHDRAWN
-      description: What staff have done in the account of the order.
+      description: The kind of entry that staff made in the order's account.
     LocalizedText:
       title: LocalizedText
       type: object
@@ -7570,7 +7572,7 @@ components:
           type: string
       additionalProperties:
         type: string
-      description: "A text by the codes of its languages. It always has `en`, which is shown to the readers of a language that it lacks."
+      description: "A localised text, keyed by language code. It always contains `en`, the fallback for missing translations."
     Membership:
       title: Membership
       type: object
@@ -7594,14 +7596,14 @@ components:
           title: AdvertisingDecision
           allOf:
             - $ref: "#/components/schemas/AdvertisingDecision"
-          description: "absent if the member has not decided, or has yet to confirm their address"
+          description: "the marketing consent; absent if the member has not decided, or has yet to confirm their address"
         minor:
           type: boolean
-          description: true if the age check has found a minor and has not been passed since; else absent
+          description: true if the age check has found a minor and has not been passed since; otherwise absent
         blocked:
           type: boolean
-          description: true if staff have blocked the account; else absent
-      description: "What decides which mails a member gets, and whether the member can log in."
+          description: true if staff have blocked the account; otherwise absent
+      description: The account state that determines which emails a member receives and whether they can log in.
     NewBankAccount:
       title: NewBankAccount
       type: object
@@ -7624,7 +7626,7 @@ components:
         at:
           type: string
           format: date-time
-      description: The account to which customers transfer from now on.
+      description: The new bank account for customer transfers.
     OfferedShare:
       title: OfferedShare
       type: object
@@ -7640,11 +7642,11 @@ components:
         quantity:
           type: integer
           format: int32
-          description: "0 if the customer can only request some"
+          description: the offered units; 0 if the customer can only request some
         price:
           type: integer
           format: int64
-          description: of one unit in minor units
+          description: the unit price in minor units
         packSize:
           type: integer
           format: int32
@@ -7674,12 +7676,12 @@ components:
         unitPrice:
           type: integer
           format: int64
-          description: "agreed with the customer, in minor units; absent for the list price"
+          description: "the unit price agreed with the customer, in minor units; absent for the list price"
         itemId:
           title: SaleId
           allOf:
             - $ref: "#/components/schemas/SaleId"
-          description: the item of an offer from whose allotment it draws; absent for the order's `saleId`
+          description: the offer item whose allotment supplies the line; absent for the order's `saleId`
       description: A quantity of one wine.
     Parcel:
       title: Parcel
@@ -7689,9 +7691,10 @@ components:
       properties:
         trackingNumber:
           type: string
+          description: the carrier's tracking number
         trackingUrl:
           type: string
-          description: the carrier's page about it; absent if the shop does not know the carrier
+          description: the URL of the tracking page; absent if the carrier is unknown
       description: One parcel of a shipment.
     PricedLine:
       title: PricedLine
@@ -7709,7 +7712,7 @@ components:
         unitPrice:
           type: integer
           format: int64
-          description: in minor units
+          description: the unit price in minor units
         quantity:
           type: integer
           format: int32
@@ -7739,42 +7742,42 @@ components:
         discount:
           type: integer
           format: int64
-          description: "in minor units, on all lines together"
+          description: "the total discount, in minor units"
         deliveryCost:
           type: integer
           format: int64
-          description: "in minor units, as it was charged; absent if none was"
+          description: "the delivery cost charged, in minor units; absent if there was none"
         storeName:
           title: LocalizedText
           allOf:
             - $ref: "#/components/schemas/LocalizedText"
-          description: "where it is collected; absent if it is sent, or staff decide"
+          description: "the pick-up store; absent if it is shipped, or staff decide"
         storeAddress:
           $ref: "#/components/schemas/LocalizedText"
         toAddress:
           type: boolean
-          description: whether it is sent to the address in the order
+          description: whether it is shipped to the address in the order
         termsVersion:
           type: string
-          description: "of the merchant's terms that the customer was shown, or else that were in force"
+          description: "the version of the merchant's terms that the customer was shown, or else that were in force"
         deliveryAddress:
           type: string
-          description: "on one line, without name and phone; absent unless it is sent"
+          description: "the delivery address on one line, without name and phone; absent unless it is shipped"
         replaces:
           title: OrderId
           allOf:
             - $ref: "#/components/schemas/OrderId"
-          description: the order whose bottles this one replaces at no charge; else absent
+          description: the order whose bottles this one replaces at no charge; otherwise absent
         withdrawalDays:
           type: integer
           format: int32
-          description: "for how many days the wine can be returned, as agreed when it was ordered"
+          description: "the return period in days, as agreed at the time of the order"
         vat:
           title: PurchaseVat
           allOf:
             - $ref: "#/components/schemas/PurchaseVat"
-          description: absent if the merchant had named no rate when it was ordered
-      description: "What a customer bought and how it reaches them, for the contract that they get by mail."
+          description: the included VAT; absent if no rate was configured at the time of the order
+      description: "The items and delivery details of a purchase, for the contract that is emailed to the customer."
     PurchaseVat:
       title: PurchaseVat
       type: object
@@ -7784,15 +7787,15 @@ components:
       properties:
         percent:
           type: number
-          description: of the net price
+          description: "the VAT rate, as a percentage of the net price"
         amount:
           type: integer
           format: int64
-          description: in minor units
+          description: the VAT amount in minor units
         export:
           type: boolean
-          description: true if the purchase is free of VAT because it is exported; else absent
-      description: The tax that the total of a purchase includes.
+          description: true if the purchase is free of VAT because it is exported; otherwise absent
+      description: The VAT included in a purchase total.
     ReducedLine:
       title: ReducedLine
       type: object
@@ -7806,16 +7809,16 @@ components:
         quantity:
           type: integer
           format: int32
-          description: units that the order still has
+          description: the units that the order still has
         writtenOff:
           type: integer
           format: int32
-          description: "units that it had to give up and that are not sold again, or not before they have come back"
+          description: "the removed units that are not restocked, or not until they are returned"
         packSize:
           type: integer
           format: int32
-          description: "as in [PricedLine]"
-      description: "What an order has left of one wine after a part was cancelled or refunded. The quantity only ever falls, and so does its sum with the units that are written off. An old message thus cannot undo a newer one."
+          description: the bottles in one unit; absent for single bottles
+      description: "The remaining quantity of one wine after a partial cancellation or refund. Neither the quantity nor its sum with the written-off units ever increases, so a stale message cannot undo a newer one."
     ReplenishmentId:
       title: ReplenishmentId
       type: string
@@ -7829,7 +7832,7 @@ components:
         - DAMAGED
         - FAULTY
         - WRONG_WINE
-      description: Why a customer gives bottles back.
+      description: The customer's reason for a return.
     SaleId:
       title: SaleId
       type: string
@@ -7850,7 +7853,7 @@ components:
         - WEBHOOK_CHANGED
         - WEBHOOK_SECRET_REPLACED
         - BANK_ACCOUNT_CHANGED
-      description: A change of who can reach the shop or gets its money. All administrators are told of each.
+      description: A security-sensitive change to shop access or payouts. All administrators are notified.
     Shortage:
       title: Shortage
       type: object
@@ -7860,19 +7863,23 @@ components:
         - available
       properties:
         productId:
-          $ref: "#/components/schemas/ProductId"
+          title: ProductId
+          allOf:
+            - $ref: "#/components/schemas/ProductId"
+          description: the product ID
         title:
           title: LocalizedText
           allOf:
             - $ref: "#/components/schemas/LocalizedText"
-          description: absent if the product does not exist
+          description: the product title; absent if the product does not exist
         requested:
           type: integer
           format: int32
+          description: the number of units ordered
         available:
           type: integer
           format: int32
-          description: units that were for sale at that moment
+          description: the number of units available at the time
       description: An order line that could not be reserved.
     TransferAccount:
       title: TransferAccount
@@ -7889,7 +7896,7 @@ components:
           description: the account number or the IBAN
         holder:
           type: string
-      description: "The merchant's bank account, as customers are to read it."
+      description: "The merchant's bank account, as shown to customers."
     WayToPay:
       title: WayToPay
       type: string
@@ -7897,7 +7904,7 @@ components:
         - PROVIDER
         - AT_PICKUP
         - TRANSFER
-      description: How the money of an order reaches the merchant.
+      description: The payment method of an order.
     WhenOutOfStock:
       title: WhenOutOfStock
       type: string

@@ -1,13 +1,39 @@
 # Generated from the controllers: mvn test -pl deploy/all-in-one -am -Dtest=OpenApiTest -Dwinemall.openapi.write=true
 openapi: 3.1.0
 info:
-  description: "`docs/http-api.md` has the conventions and the main flows. Each operation\
-    \ names the roles of which its caller needs one. Every member has the role `CUSTOMER`,\
-    \ and no API key has it. Besides the problem codes that it names, each operation\
-    \ can answer 400 `INVALID_REQUEST`; 401 `UNAUTHENTICATED`; 403 `FORBIDDEN`; 405\
-    \ `METHOD_NOT_ALLOWED`; 406 `NOT_ACCEPTABLE`; 408 `REQUEST_TIMEOUT`; 413 `PAYLOAD_TOO_LARGE`;\
-    \ 415 `UNSUPPORTED_MEDIA_TYPE`; 429 `TOO_MANY_REQUESTS`; 500 `INTERNAL_ERROR`;\
-    \ 503 `SERVICE_UNAVAILABLE`."
+  description: |-
+    ## Authenticate
+
+    Sign up with `POST /api/users`, and log in to get a JWT:
+
+    ```sh
+    curl localhost:8080/api/auth/login --json '{"email":"kim@example.com","password":"a long secret"}'
+    ```
+
+    Send the response's `accessToken` as `Authorization: Bearer …`, or paste it under **Authorize**. Integrations send an API key in the same header.
+
+    ## Place an order
+
+    Pick a product ID from `GET /api/products`. `Prefer: wait` returns the saga's outcome, and `Idempotency-Key` makes a retry safe.
+
+    ```sh
+    curl localhost:8080/api/orders -H "Authorization: Bearer $token" \
+      -H 'Prefer: wait=5' -H 'Idempotency-Key: my-first-order' \
+      --json '{"lines":[{"productId":"'$product'","quantity":2}]}'
+    ```
+
+    The status `NOTPAYED` means that the stock is reserved until `paymentDueAt`. Pay before then; the local mall accepts this test token:
+
+    ```sh
+    curl localhost:8080/api/orders/$order/payment -H "Authorization: Bearer $token" \
+      --json '{"method":"CARD","token":"tok_ok"}'
+    ```
+
+    ## Conventions
+
+    Amounts are integers in minor units of the shop's currency. Each operation lists its roles, and the caller needs one of them. Every member has the role `CUSTOMER`, and no API key has it. `docs/http-api.md` covers pagination, rate limits and idempotency.
+
+    Errors are RFC 9457 problem details. Besides its own problem codes, every operation can return 400 `INVALID_REQUEST`; 401 `UNAUTHENTICATED`; 403 `FORBIDDEN`; 405 `METHOD_NOT_ALLOWED`; 406 `NOT_ACCEPTABLE`; 408 `REQUEST_TIMEOUT`; 413 `PAYLOAD_TOO_LARGE`; 415 `UNSUPPORTED_MEDIA_TYPE`; 429 `TOO_MANY_REQUESTS`; 500 `INTERNAL_ERROR`; 503 `SERVICE_UNAVAILABLE`.
   license:
     identifier: Apache-2.0
     name: Apache-2.0
@@ -22,9 +48,9 @@ paths:
   /.well-known/jwks.json:
     get:
       description: |-
-        The answer is a JWK set. Access tokens are signed with ES256.
+        Returns the JSON Web Key Set (JWKS) for access tokens, which are signed with ES256.
 
-        **Roles:** none; the call needs no token.
+        **Roles:** none; no authentication is required.
       operationId: keyPublished
       responses:
         "200":
@@ -37,13 +63,13 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
       security: []
-      summary: Get the public keys of access tokens
+      summary: List JWT public keys
       tags:
       - Key
   /api/addresses:
     get:
       description: |-
-        These are the last 10 different addresses.
+        Returns the last 10 distinct delivery addresses from the caller's orders.
 
         **Roles:** `CUSTOMER`.
       operationId: addressEarlier
@@ -58,7 +84,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: List the addresses of the customer's earlier orders
+      summary: List your recent addresses
       tags:
       - Address
       x-roles:
@@ -66,9 +92,9 @@ paths:
   /api/addresses/quotes:
     post:
       description: |-
-        Give either the `bottles` and `subtotal` of a cart, in which a case counts as its bottles, or the `orderId` of an own unpaid order, which needs a token. The answer is `FULFILMENT_NOT_POSSIBLE` if the shop does not deliver.
+        Send either a basket's `bottles` and `subtotal`, or the `orderId` of one of the caller's unpaid orders, which requires authentication. Fails with `FULFILMENT_NOT_POSSIBLE` if the shop does not offer delivery.
 
-        **Roles:** none; the call needs no token.
+        **Roles:** none; no authentication is required.
 
         **Problem codes:** 401 `UNAUTHENTICATED`; 404 `ORDER_NOT_FOUND`; 409 `COUNTRY_NOT_SERVED`, `FULFILMENT_NOT_POSSIBLE`.
       operationId: addressQuote
@@ -90,7 +116,7 @@ paths:
       security:
       - {}
       - token: []
-      summary: Get the cost of delivery to a place
+      summary: Create a delivery quote
       tags:
       - Address
       x-problem-codes:
@@ -101,9 +127,9 @@ paths:
   /api/addresses/rules:
     get:
       description: |-
-        Countries are given as ISO codes. An address in a country that is not among `countries`, or with a postal code that has no zone, gets `COUNTRY_NOT_SERVED` wherever it is given. Only members can search for addresses, so a visitor gets no `searchIn`.
+        Returns the ISO codes of the countries that the shop delivers to. Any endpoint that takes a delivery address fails with `COUNTRY_NOT_SERVED` for other countries, and for postal codes outside all zones. Address search requires a login, so anonymous responses omit `searchIn`.
 
-        **Roles:** none; the call needs no token.
+        **Roles:** none; no authentication is required.
       operationId: addressRules
       responses:
         "200":
@@ -117,13 +143,13 @@ paths:
       security:
       - {}
       - token: []
-      summary: Get the countries that the shop sends to
+      summary: Retrieve address rules
       tags:
       - Address
   /api/addresses/searches:
     post:
       description: |-
-        The answer has at most 10 addresses in the country that `GET /api/addresses/rules` names as `searchIn`. It is 404 if the shop has no such country.
+        Returns up to 10 addresses in the `searchIn` country of `GET /api/addresses/rules`, or 404 if address search is not configured.
 
         **Roles:** `CUSTOMER`.
 
@@ -144,7 +170,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Search for a postal address
+      summary: Search addresses
       tags:
       - Address
       x-problem-codes:
@@ -156,14 +182,15 @@ paths:
   /api/addresses/{id}:
     delete:
       description: |-
-        The orders keep the address.
+        Hides the address until a new order uses it. Existing orders are unchanged.
 
         **Roles:** `CUSTOMER`.
 
         **Problem codes:** 404 `NOT_FOUND`.
       operationId: addressForget
       parameters:
-      - in: path
+      - description: The ID from the list of recent addresses.
+        in: path
         name: id
         required: true
         schema:
@@ -174,7 +201,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
-      summary: Stop listing an earlier address
+      summary: Remove a recent address
       tags:
       - Address
       x-problem-codes:
@@ -184,14 +211,15 @@ paths:
   /api/advertising/unsubscribe:
     get:
       description: |-
-        The call changes nothing, and answers 303 to a page that asks for confirmation.
+        Redirects (303) to a confirmation page, without unsubscribing.
 
-        **Roles:** none; the call needs no token.
+        **Roles:** none; no authentication is required.
 
         **Problem codes:** 400 `INVALID_LINK`.
       operationId: advertisingAskToEndAdvertising
       parameters:
-      - in: query
+      - description: The token from the emailed link.
+        in: query
         name: token
         required: false
         schema:
@@ -202,21 +230,22 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
       security: []
-      summary: Go to the page that offers to end advertising
+      summary: Show the marketing unsubscribe page
       tags:
       - Advertising
       x-problem-codes:
       - 400 INVALID_LINK
     post:
       description: |-
-        This is the one-click unsubscribe of RFC 8058. Its body is ignored, pages of any origin may send it, and it can be repeated. The link does not expire, but gets `INVALID_LINK` after the account was deleted.
+        One-click unsubscribe (RFC 8058). It is idempotent, accepts any origin and ignores the body. The link never expires, but returns `INVALID_LINK` once the account is deleted.
 
-        **Roles:** none; the call needs no token.
+        **Roles:** none; no authentication is required.
 
         **Problem codes:** 400 `INVALID_LINK`.
       operationId: advertisingEndAdvertising
       parameters:
-      - in: query
+      - description: The token from the emailed link.
+        in: query
         name: token
         required: false
         schema:
@@ -227,7 +256,7 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
       security: []
-      summary: End advertising by the link in a mail
+      summary: Unsubscribe from marketing emails
       tags:
       - Advertising
       x-problem-codes:
@@ -235,12 +264,14 @@ paths:
   /api/allocations:
     get:
       description: |-
-        `GET /api/events` does not list allocations. `docs/architecture.md` explains their statuses.
+        Returns all allocations. `GET /api/events` does not include them.
 
         **Roles:** `ADMIN`.
       operationId: allocationList
       parameters:
-      - in: query
+      - description: "The zero-based page number, counted from `after` if given; defaults\
+          \ to 0."
+        in: query
         name: page
         required: false
         schema:
@@ -248,7 +279,8 @@ paths:
           format: int32
           maximum: 100000
           minimum: 0
-      - in: query
+      - description: "The page size, at most 100; defaults to 20."
+        in: query
         name: size
         required: false
         schema:
@@ -256,7 +288,9 @@ paths:
           format: int32
           maximum: 100
           minimum: 1
-      - in: query
+      - description: "The pagination cursor: the ID of the item after which the page\
+          \ starts."
+        in: query
         name: after
         required: false
         schema:
@@ -273,7 +307,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: List all allocations
+      summary: List allocations
       tags:
       - Allocation
       x-roles:
@@ -281,7 +315,7 @@ paths:
   /api/allocations/me:
     get:
       description: |-
-        The newest allocation comes first, and its `status` is `OPEN`, `GRANTING` or `CLOSED`. `items` has the wines that were offered to the customer so far. The customer orders a share with `POST /api/events/{id}/entries`.
+        Returns the allocations offered to the caller, newest first, including ended ones. `items` lists the wines offered so far. Order a share with `POST /api/events/{id}/entries`.
 
         **Roles:** `CUSTOMER`.
 
@@ -298,7 +332,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: List the customer's shares of allocations
+      summary: List your allocations
       tags:
       - Allocation
       x-problem-codes:
@@ -308,14 +342,15 @@ paths:
   /api/allocations/{id}:
     get:
       description: |-
-        `items` has each wine, and the allocation is `OPEN` if one of its wines is. `docs/architecture.md` explains the statuses.
+        `items` lists each wine. The allocation is `OPEN` if any of its wines is.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `EVENT_NOT_FOUND`.
       operationId: allocationOne
       parameters:
-      - in: path
+      - description: The allocation ID.
+        in: path
         name: id
         required: true
         schema:
@@ -330,7 +365,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Get an allocation
+      summary: Retrieve an allocation
       tags:
       - Allocation
       x-problem-codes:
@@ -340,20 +375,22 @@ paths:
   /api/allocations/{id}/leftover:
     put:
       description: |-
-        The units go on sale, to staff, or to the item of the target release that sells the same wine. The answer is `WRONG_STATUS` once they have been passed on. With several wines, the call is about the one in `productId`, or else about the first.
+        Sends unclaimed units to general sale, to staff, or to the same wine in a target release. Fails with `WRONG_STATUS` once the units have been transferred.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `EVENT_NOT_FOUND`; 409 `WRONG_STATUS`.
       operationId: allocationChoose
       parameters:
-      - in: path
+      - description: The allocation ID.
+        in: path
         name: id
         required: true
         schema:
           type: string
           format: uuid
-      - in: query
+      - description: The product ID of a wine in the sale; defaults to the first wine.
+        in: query
         name: productId
         required: false
         schema:
@@ -374,7 +411,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Choose where the rest of an allocation goes
+      summary: Set an allocation's leftover destination
       tags:
       - Allocation
       x-problem-codes:
@@ -385,14 +422,15 @@ paths:
   /api/allocations/{id}/story:
     get:
       description: |-
-        The answer has the merchant's `text` and `picture`, if there are any.
+        Returns the story's `text` and `picture`, if set.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `EVENT_NOT_FOUND`.
       operationId: storyOfAllocation
       parameters:
-      - in: path
+      - description: The allocation ID.
+        in: path
         name: id
         required: true
         schema:
@@ -407,7 +445,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Get the story of an allocation
+      summary: Retrieve an allocation's story
       tags:
       - Story
       x-problem-codes:
@@ -417,12 +455,14 @@ paths:
   /api/announcements:
     get:
       description: |-
-        The newest announcement comes first.
+        Returns announcements, newest first.
 
         **Roles:** `ADMIN`.
       operationId: announcementList
       parameters:
-      - in: query
+      - description: "The zero-based page number, counted from `after` if given; defaults\
+          \ to 0."
+        in: query
         name: page
         required: false
         schema:
@@ -430,7 +470,8 @@ paths:
           format: int32
           maximum: 100000
           minimum: 0
-      - in: query
+      - description: "The page size, at most 100; defaults to 20."
+        in: query
         name: size
         required: false
         schema:
@@ -438,7 +479,9 @@ paths:
           format: int32
           maximum: 100
           minimum: 1
-      - in: query
+      - description: "The pagination cursor: the ID of the item after which the page\
+          \ starts."
+        in: query
         name: after
         required: false
         schema:
@@ -455,23 +498,23 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: List the announcements
+      summary: List announcements
       tags:
       - Announcement
       x-roles:
       - ADMIN
     post:
       description: |-
-        A draft needs either `eventId` or up to 6 `productIds`. The subject has up to 100 characters and the message up to 2,000, each in at least one language. Without `groupId` it is for all customers. It goes only to those who consent to advertising when their mail is sent.
+        Creates a draft for either an `eventId` or up to 6 `productIds`. The subject (up to 100 characters) and message (up to 2,000) are required in at least one language. Without `groupId`, it targets all customers. Only customers with marketing consent at send time receive it.
 
-        Here and in the other calls about announcements, `NOTHING_TO_ANNOUNCE` means that the sale is unknown, over or sold out, or that none of the wines can be ordered from the shelf. The answer is 503 if the service of the sale or the wines is down.
+        On all announcement endpoints, `NOTHING_TO_ANNOUNCE` means that the sale is unknown, ended or sold out, or that none of the products can be ordered from the catalogue. Returns 503 if the service that owns the sale or products is unavailable.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 409 `NOTHING_TO_ANNOUNCE`, `REQUEST_IN_PROGRESS`; 422 `IDEMPOTENCY_KEY_REUSED`.
       operationId: announcementCreate
       parameters:
-      - description: A repeated request with the same key has no second effect.
+      - description: A unique key that makes the request safe to retry.
         in: header
         name: Idempotency-Key
         schema:
@@ -493,7 +536,7 @@ paths:
           description: Created
         default:
           $ref: "#/components/responses/Problem"
-      summary: Write the draft of an announcement
+      summary: Create an announcement
       tags:
       - Announcement
       x-problem-codes:
@@ -512,7 +555,8 @@ paths:
         **Problem codes:** 404 `NOT_FOUND`; 409 `ANNOUNCEMENT_NOT_DRAFT`.
       operationId: announcementDelete
       parameters:
-      - in: path
+      - description: The announcement ID.
+        in: path
         name: id
         required: true
         schema:
@@ -523,7 +567,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
-      summary: Delete the draft of an announcement
+      summary: Delete an announcement
       tags:
       - Announcement
       x-problem-codes:
@@ -533,14 +577,15 @@ paths:
       - ADMIN
     get:
       description: |-
-        The answer has the fields of the draft, its `status`, and the numbers of its mails that are `sent` and `waiting`.
+        Returns the content, `status`, and the counts of `sent` and `waiting` emails.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `NOT_FOUND`.
       operationId: announcementOne
       parameters:
-      - in: path
+      - description: The announcement ID.
+        in: path
         name: id
         required: true
         schema:
@@ -555,7 +600,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Get an announcement
+      summary: Retrieve an announcement
       tags:
       - Announcement
       x-problem-codes:
@@ -564,14 +609,15 @@ paths:
       - ADMIN
     put:
       description: |-
-        The body is that of `POST /api/announcements`. Only a draft can be replaced.
+        Replaces a draft. Takes the same body as `POST /api/announcements`.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `NOT_FOUND`; 409 `ANNOUNCEMENT_NOT_DRAFT`, `NOTHING_TO_ANNOUNCE`.
       operationId: announcementReplace
       parameters:
-      - in: path
+      - description: The announcement ID.
+        in: path
         name: id
         required: true
         schema:
@@ -592,7 +638,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Replace the draft of an announcement
+      summary: Update an announcement
       tags:
       - Announcement
       x-problem-codes:
@@ -604,20 +650,22 @@ paths:
   /api/announcements/{id}/estimate:
     get:
       description: |-
-        `lastAt` is the estimated time of the last mail, and takes waiting mails and earlier announcements into account. `late` is true if it is after `opensAt`, the first opening of the release.
+        `lastAt` is the estimated time of the last email, allowing for queued emails and earlier announcements. `late` is true if that is after `opensAt`, the release's earliest opening.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `NOT_FOUND`; 409 `NOTHING_TO_ANNOUNCE`.
       operationId: announcementEstimate
       parameters:
-      - in: path
+      - description: The announcement ID.
+        in: path
         name: id
         required: true
         schema:
           type: string
           format: uuid
-      - in: query
+      - description: The planned send time; defaults to now.
+        in: query
         name: sendAt
         required: false
         schema:
@@ -632,7 +680,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: "Find out who would get an announcement, and how long that would take"
+      summary: Estimate an announcement's audience and duration
       tags:
       - Announcement
       x-problem-codes:
@@ -643,20 +691,22 @@ paths:
   /api/announcements/{id}/mail:
     get:
       description: |-
-        `language` is `KO`, `EN` or any further language of the shop.
+        Returns the rendered email as an HTML document.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `NOT_FOUND`; 409 `NOTHING_TO_ANNOUNCE`.
       operationId: announcementMail
       parameters:
-      - in: path
+      - description: The announcement ID.
+        in: path
         name: id
         required: true
         schema:
           type: string
           format: uuid
-      - in: query
+      - description: "The email language: `KO`, `EN` or an additional shop language."
+        in: query
         name: language
         required: true
         schema:
@@ -673,7 +723,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Get the mail of an announcement as an HTML document
+      summary: Preview an announcement as HTML
       tags:
       - Announcement
       x-problem-codes:
@@ -684,20 +734,22 @@ paths:
   /api/announcements/{id}/preview:
     get:
       description: |-
-        `language` is `KO`, `EN` or any further language of the shop.
+        Returns the rendered email. Once sending has started, this is the email that customers received.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `NOT_FOUND`; 409 `NOTHING_TO_ANNOUNCE`.
       operationId: announcementPreview
       parameters:
-      - in: path
+      - description: The announcement ID.
+        in: path
         name: id
         required: true
         schema:
           type: string
           format: uuid
-      - in: query
+      - description: "The email language: `KO`, `EN` or an additional shop language."
+        in: query
         name: language
         required: true
         schema:
@@ -714,7 +766,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Get the mail of an announcement
+      summary: Preview an announcement
       tags:
       - Announcement
       x-problem-codes:
@@ -725,14 +777,15 @@ paths:
   /api/announcements/{id}/sending:
     delete:
       description: |-
-        A scheduled announcement becomes a draft again, and one that is being sent stops.
+        Reverts a scheduled announcement to a draft, or stops one that is being sent.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `NOT_FOUND`.
       operationId: announcementStop
       parameters:
-      - in: path
+      - description: The announcement ID.
+        in: path
         name: id
         required: true
         schema:
@@ -756,14 +809,15 @@ paths:
       - ADMIN
     put:
       description: |-
-        The announcement is sent at `sendAt`, or now if that time is absent or has passed. A time after the end of the sale gets 400. Once the sending has begun, the call changes nothing. An announcement that was stopped gets `ANNOUNCEMENT_NOT_DRAFT`.
+        Sends the announcement at `sendAt`, or immediately if that is omitted or in the past. Has no effect once sending has started. Returns 400 for a time after the sale ends, and `ANNOUNCEMENT_NOT_DRAFT` for a stopped announcement.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `NOT_FOUND`; 409 `ANNOUNCEMENT_NOT_DRAFT`, `NOTHING_TO_ANNOUNCE`, `SELLER_INCOMPLETE`.
       operationId: announcementSend
       parameters:
-      - in: path
+      - description: The announcement ID.
+        in: path
         name: id
         required: true
         schema:
@@ -784,7 +838,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Send an announcement now or later
+      summary: Send or schedule an announcement
       tags:
       - Announcement
       x-problem-codes:
@@ -797,14 +851,15 @@ paths:
   /api/announcements/{id}/tests:
     post:
       description: |-
-        The mail goes only to `address`, in the given language.
+        Sends the email only to `address`, in the given language.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `NOT_FOUND`; 409 `NOTHING_TO_ANNOUNCE`.
       operationId: announcementTest
       parameters:
-      - in: path
+      - description: The announcement ID.
+        in: path
         name: id
         required: true
         schema:
@@ -821,7 +876,7 @@ paths:
           description: Accepted
         default:
           $ref: "#/components/responses/Problem"
-      summary: Send an announcement to one address as a test
+      summary: Send a test announcement
       tags:
       - Announcement
       x-problem-codes:
@@ -832,12 +887,14 @@ paths:
   /api/audit:
     get:
       description: |-
-        The audit checks everything. With `onlyChanges=true` it checks what has changed since the last run and what the open findings name, like a scheduled audit. `ruleId` identifies a rule. `title` has its sentence, which may be reworded, and `name` is the English one.
+        Audits the whole shop synchronously. Identify rules by `ruleId`, because the wording of `title` and `name` may change.
 
         **Roles:** `ADMIN`.
       operationId: shopAuditAudit
       parameters:
-      - in: query
+      - description: "Whether to check only open findings and changes since the last\
+          \ run, as a scheduled audit does."
+        in: query
         name: onlyChanges
         required: false
         schema:
@@ -854,7 +911,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Run the audit of the whole shop
+      summary: Run a consistency audit
       tags:
       - ShopAudit
       x-roles:
@@ -862,14 +919,15 @@ paths:
   /api/audit/findings:
     get:
       description: |-
-        The newest finding comes first, and `status` is `OPEN` by default. `subject` is the id of what the violation is about, and `subjectKind` says what that is, such as `ORDER`, `WINE` or `SALE`.
+        Returns findings, newest first. `subject` is the ID of the affected resource and `subjectKind` its type, such as `ORDER`, `WINE` or `SALE`.
 
-        `holdsOrder` is true while a finding about an order's bottles or money is open. A paid order then has the `hold` `IN_DOUBT` unless it already has another hold. Packing, shipping and handing over then get `ORDER_ON_HOLD`, refunds get `NOT_REFUNDABLE`, and the refund of a cancellation is `HELD`.
+        `holdsOrder` is true while a finding about an order's stock or money is open. A paid order's `hold` is then `IN_DOUBT`, unless it already has another hold. Packing, shipping and pick-up return `ORDER_ON_HOLD`, refunds return `NOT_REFUNDABLE`, and a cancellation's refund is `HELD`.
 
         **Roles:** `ADMIN`.
       operationId: findingList
       parameters:
-      - in: query
+      - description: The finding status to filter by.
+        in: query
         name: status
         required: false
         schema:
@@ -879,7 +937,9 @@ paths:
           - OPEN
           - ACKNOWLEDGED
           - RESOLVED
-      - in: query
+      - description: "The zero-based page number, counted from `after` if given; defaults\
+          \ to 0."
+        in: query
         name: page
         required: false
         schema:
@@ -887,7 +947,8 @@ paths:
           format: int32
           maximum: 100000
           minimum: 0
-      - in: query
+      - description: "The page size, at most 100; defaults to 20."
+        in: query
         name: size
         required: false
         schema:
@@ -895,7 +956,9 @@ paths:
           format: int32
           maximum: 100
           minimum: 1
-      - in: query
+      - description: "The pagination cursor: the ID of the item after which the page\
+          \ starts."
+        in: query
         name: after
         required: false
         schema:
@@ -912,7 +975,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: List the findings of the audit
+      summary: List audit findings
       tags:
       - Finding
       x-roles:
@@ -920,14 +983,15 @@ paths:
   /api/audit/findings/{id}/acknowledgement:
     post:
       description: |-
-        The next audit becomes due at once. From that audit on, the finding no longer counts as a violation of its rule, and no longer keeps its order on hold.
+        Triggers an audit. From that audit on, the finding no longer counts as a violation or keeps its order on hold.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `FINDING_NOT_FOUND`; 409 `FINDING_NOT_OPEN`.
       operationId: findingAcknowledge
       parameters:
-      - in: path
+      - description: The finding ID.
+        in: path
         name: id
         required: true
         schema:
@@ -948,7 +1012,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Accept a finding as it is
+      summary: Acknowledge a finding
       tags:
       - Finding
       x-problem-codes:
@@ -959,14 +1023,15 @@ paths:
   /api/audit/findings/{id}/repairs:
     get:
       description: |-
-        The answer says what each possible repair would do now. `unavailable` names the services that did not answer. A resolved finding gets `FINDING_NOT_OPEN`.
+        Returns what each available repair would do now. `unavailable` lists services that did not respond. Returns `FINDING_NOT_OPEN` for a resolved finding.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `FINDING_NOT_FOUND`; 409 `FINDING_NOT_OPEN`, `REPAIR_OUTDATED`.
       operationId: findingPreview
       parameters:
-      - in: path
+      - description: The finding ID.
+        in: path
         name: id
         required: true
         schema:
@@ -981,7 +1046,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: See how a finding can be repaired
+      summary: Preview a finding's repairs
       tags:
       - Finding
       x-problem-codes:
@@ -992,14 +1057,15 @@ paths:
       - ADMIN
     post:
       description: |-
-        The finding is resolved by the next audit that no longer finds it. The answer is `REPAIR_OUTDATED` if the repair would now do something other than its preview showed. After a 503, a part of the repair may have been done, and a new preview shows what remains.
+        The finding is resolved by the next audit that no longer detects it. Returns `REPAIR_OUTDATED` if the repair has changed since its preview. After a 503, the repair may be partially applied; preview it again to see what remains.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `FINDING_NOT_FOUND`; 409 `FINDING_NOT_OPEN`, `REPAIR_OUTDATED`.
       operationId: findingRepair
       parameters:
-      - in: path
+      - description: The finding ID.
+        in: path
         name: id
         required: true
         schema:
@@ -1020,7 +1086,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Run a repair that the preview has shown
+      summary: Run a repair
       tags:
       - Finding
       x-problem-codes:
@@ -1032,7 +1098,7 @@ paths:
   /api/audit/latest:
     get:
       description: |-
-        `percentDone` is present while an audit is requested or runs in the background.
+        `percentDone` is present while a background audit is queued or running.
 
         **Roles:** `ADMIN`.
       operationId: shopAuditLatest
@@ -1045,7 +1111,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Get the result of the last audit
+      summary: Retrieve the latest audit
       tags:
       - ShopAudit
       x-roles:
@@ -1053,14 +1119,16 @@ paths:
   /api/audit/runs:
     post:
       description: |-
-        This is the audit of `GET /api/audit`, but it may take longer than the 55 s that the gateway waits. Requests that arrive during a run share the next run. The answer is that of `GET /api/audit/latest`. The call needs the setting `winemall.auditor.secret`.
+        Runs the same audit as `GET /api/audit`, without the gateway's 55-second timeout. Requests made during a run share the next run. The response is the same as for `GET /api/audit/latest`. Requires the `winemall.auditor.secret` setting.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 409 `NO_AUDITOR_SECRET`.
       operationId: shopAuditStart
       parameters:
-      - in: query
+      - description: "Whether to check only open findings and changes since the last\
+          \ run, as a scheduled audit does."
+        in: query
         name: onlyChanges
         required: false
         schema:
@@ -1075,7 +1143,7 @@ paths:
           description: Accepted
         default:
           $ref: "#/components/responses/Problem"
-      summary: Start an audit in the background
+      summary: Start a background audit
       tags:
       - ShopAudit
       x-problem-codes:
@@ -1085,9 +1153,9 @@ paths:
   /api/auth/account-claims:
     post:
       description: |-
-        Send either `email` or `customerId`. The answer is 202 in any case. An unclaimed account is mailed the link `/claim?token=`, which is valid for seven days. An account gets at most five such links in a day.
+        Send either `email` or `customerId`. Always returns 202. An unclaimed account is emailed a `/claim?token=` link, valid for seven days. Limited to five links per account per day.
 
-        **Roles:** none; the call needs no token.
+        **Roles:** none; no authentication is required.
       operationId: claimAccountRequestClaimLink
       requestBody:
         content:
@@ -1101,14 +1169,14 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
       security: []
-      summary: Ask for the link that claims an imported account
+      summary: Request an account claim link
       tags:
       - ClaimAccount
     put:
       description: |-
-        The address is then confirmed, and the age still has to be checked. Without `advertising`, an imported consent stays. The answer is `EMAIL_TAKEN` if another account has confirmed the same mailbox.
+        Confirms the email address, but does not verify age. Omit `advertising` to keep an imported consent. Returns `EMAIL_TAKEN` if another account has confirmed the same mailbox.
 
-        **Roles:** none; the call needs no token.
+        **Roles:** none; no authentication is required.
 
         **Problem codes:** 400 `INVALID_LINK`, `PASSWORD_TOO_COMMON`; 403 `UNDER_AGE`; 409 `EMAIL_TAKEN`.
       operationId: claimAccountClaimAccount
@@ -1124,7 +1192,7 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
       security: []
-      summary: Claim an imported account with the token of its link
+      summary: Claim an imported account
       tags:
       - ClaimAccount
       x-problem-codes:
@@ -1135,9 +1203,9 @@ paths:
   /api/auth/account-claims/previews:
     post:
       description: |-
-        The call changes nothing, so the link stays valid.
+        Does not consume the token.
 
-        **Roles:** none; the call needs no token.
+        **Roles:** none; no authentication is required.
 
         **Problem codes:** 400 `INVALID_LINK`.
       operationId: claimAccountPreviewClaim
@@ -1157,7 +1225,7 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
       security: []
-      summary: Get the account that a link claims
+      summary: Retrieve an account by claim token
       tags:
       - ClaimAccount
       x-problem-codes:
@@ -1165,9 +1233,9 @@ paths:
   /api/auth/login:
     post:
       description: |-
-        An access token is valid for 15 minutes, and a refresh token for 30 days. If the password is right and the account has a second factor, a missing `code` gets `CODE_REQUIRED`, and a wrong one `WRONG_SECOND_FACTOR`. After 5 wrong passwords in a row, the client gets `LOGIN_LOCKED` with `Retry-After`, and has to wait 30 seconds the first time.
+        Returns a JWT access token, valid for 15 minutes, and a refresh token, valid for 30 days. With two-factor authentication and a correct password, a missing `code` returns `CODE_REQUIRED` and an incorrect one `WRONG_SECOND_FACTOR`. After 5 consecutive incorrect passwords, the client receives `LOGIN_LOCKED` with `Retry-After`; the first lockout lasts 30 seconds.
 
-        **Roles:** none; the call needs no token.
+        **Roles:** none; no authentication is required.
 
         **Problem codes:** 401 `BAD_CREDENTIALS`, `CODE_REQUIRED`, `WRONG_SECOND_FACTOR`; 403 `ACCOUNT_BLOCKED`; 429 `LOGIN_LOCKED`.
       operationId: authLogin
@@ -1195,7 +1263,7 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
       security: []
-      summary: "Log in with a password, and get tokens"
+      summary: Log in
       tags:
       - Auth
       x-problem-codes:
@@ -1207,9 +1275,9 @@ paths:
   /api/auth/logout:
     post:
       description: |-
-        The access tokens of this login end with it.
+        Revokes the refresh token's session and its access tokens.
 
-        **Roles:** none; the call needs no token.
+        **Roles:** none; no authentication is required.
       operationId: authLogout
       requestBody:
         content:
@@ -1223,15 +1291,15 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
       security: []
-      summary: End the login of a refresh token
+      summary: Log out
       tags:
       - Auth
   /api/auth/password-resets:
     post:
       description: |-
-        The answer is 202 for any address. A member is mailed the link `/reset?token=`, and an unclaimed account the link `/claim?token=`.
+        Returns 202 for any address. Emails a `/reset?token=` link to a registered user, or a `/claim?token=` link to an unclaimed account.
 
-        **Roles:** none; the call needs no token.
+        **Roles:** none; no authentication is required.
       operationId: resetPasswordRequest
       requestBody:
         content:
@@ -1245,14 +1313,14 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
       security: []
-      summary: Ask for a link that resets a password
+      summary: Request a password reset
       tags:
       - ResetPassword
     put:
       description: |-
-        All logins of the member end.
+        Takes the token from the reset link, and revokes all sessions.
 
-        **Roles:** none; the call needs no token.
+        **Roles:** none; no authentication is required.
 
         **Problem codes:** 400 `INVALID_LINK`, `PASSWORD_TOO_COMMON`.
       operationId: resetPasswordReset
@@ -1268,7 +1336,7 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
       security: []
-      summary: Set a new password with the token of such a link
+      summary: Reset a password
       tags:
       - ResetPassword
       x-problem-codes:
@@ -1277,9 +1345,9 @@ paths:
   /api/auth/refresh:
     post:
       description: |-
-        The answer has a new refresh token. A token that was used before gets `REFRESH_REUSED`, which ends the login, and an unknown or expired one gets `BAD_CREDENTIALS`. A login is renewed for at most 90 days, and that of staff for 12 hours.
+        Rotates the refresh token. Reusing a token returns `REFRESH_REUSED` and revokes the session. An unknown or expired token returns `BAD_CREDENTIALS`. Sessions can be refreshed for up to 90 days, or 12 hours for staff.
 
-        **Roles:** none; the call needs no token.
+        **Roles:** none; no authentication is required.
 
         **Problem codes:** 401 `BAD_CREDENTIALS`, `REFRESH_REUSED`.
       operationId: authRefresh
@@ -1299,7 +1367,7 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
       security: []
-      summary: Exchange a refresh token for new tokens
+      summary: Refresh tokens
       tags:
       - Auth
       x-problem-codes:
@@ -1308,16 +1376,16 @@ paths:
   /api/bank-statements:
     post:
       description: |-
-        The body is a statement in camt.053, a ZIP archive of such statements, or a spreadsheet with the fields `date`, `amount` and `remittance`, and the optional `time`, `debit`, `currency`, `payer`, `moreRemittance`, `type` and `account`. It may have 5,000 credits.
+        Matches a statement's credits to orders. The body is a camt.053 statement, a ZIP archive of them, or a spreadsheet, with up to 5,000 credits. A spreadsheet requires the fields `date`, `amount` and `remittance`, and can include `time`, `debit`, `currency`, `payer`, `moreRemittance`, `type` and `account`.
 
-        The call records no money. It stores the new credits and reversals, which `GET /api/bank-transfers` then lists, and answers with the numbers of the rows. A transfer that an earlier file had counts as `known`, even if that file had another format. Debits, pending credits and credits that are older than 90 days are not stored. Neither are the credits of another account that name no order.
+        The import records no payments. It stores new credits and reversals for review at `GET /api/bank-transfers`, and returns row counts. Previously imported transfers count as `known`, even across file formats. Debits, pending credits, credits older than 90 days, and credits to another account that reference no order are skipped.
 
         **Roles:** `SUPPORT`, `ADMIN`.
 
         **Problem codes:** 409 `NO_BANK_ACCOUNT`.
       operationId: bankStatementUpload
       parameters:
-      - description: "The row with the titles, from 1; 0 if the file has none"
+      - description: "The header row number, starting at 1; 0 if there is none."
         in: query
         name: titleRow
         required: false
@@ -1326,7 +1394,7 @@ paths:
           - integer
           - "null"
           format: int32
-      - description: "Each field with the number of its column, from 1, as in `name:2,price:5`"
+      - description: "Maps fields to column numbers, starting at 1: `name:2,price:5`."
         in: query
         name: columns
         required: false
@@ -1350,7 +1418,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: "Upload a bank statement, and match its credits to orders"
+      summary: Import a bank statement
       tags:
       - BankStatement
       x-problem-codes:
@@ -1361,12 +1429,12 @@ paths:
   /api/bank-statements/columns:
     post:
       description: |-
-        The call changes nothing, and answers how the file would be read. A statement in camt.053 has no columns to choose.
+        Returns the column mapping for a spreadsheet without importing it. camt.053 statements need no mapping.
 
         **Roles:** `SUPPORT`, `ADMIN`.
       operationId: bankStatementColumns
       parameters:
-      - description: "The row with the titles, from 1; 0 if the file has none"
+      - description: "The header row number, starting at 1; 0 if there is none."
         in: query
         name: titleRow
         required: false
@@ -1375,7 +1443,7 @@ paths:
           - integer
           - "null"
           format: int32
-      - description: "Each field with the number of its column, from 1, as in `name:2,price:5`"
+      - description: "Maps fields to column numbers, starting at 1: `name:2,price:5`."
         in: query
         name: columns
         required: false
@@ -1399,7 +1467,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Show the columns of a bank's spreadsheet
+      summary: Preview a bank statement's columns
       tags:
       - BankStatement
       x-roles:
@@ -1408,14 +1476,16 @@ paths:
   /api/bank-transfers:
     get:
       description: |-
-        `state` is `MATCHED`, `UNMATCHED` or `NOT_COUNTED`, `OPEN` for these three, or `DECIDED` for those that are `RECORDED` or `DISMISSED`. A transfer is kept for about three months.
+        Returns imported transfers, which are retained for about three months.
 
-        A matched transfer has the `effect` that recording it would have after the earlier ones of its order. It is `sure` if it names its order and is exactly what that order lacks. A match by `NAME_AND_AMOUNT` is only a proposal. A transfer with an `obstacle` can only be dismissed.
+        A matched transfer's `effect` assumes that its order's earlier transfers are recorded first. `sure` is true if the transfer references its order and equals the outstanding balance. A `NAME_AND_AMOUNT` match is only a suggestion. A transfer with an `obstacle` can only be dismissed.
 
         **Roles:** `SUPPORT`, `ACCOUNTING`, `ADMIN`.
       operationId: bankTransferList
       parameters:
-      - in: query
+      - description: "The status to filter by. `OPEN` covers `MATCHED`, `UNMATCHED`\
+          \ and `NOT_COUNTED`; `DECIDED` covers `RECORDED` and `DISMISSED`."
+        in: query
         name: state
         required: true
         schema:
@@ -1426,7 +1496,9 @@ paths:
           - UNMATCHED
           - NOT_COUNTED
           - DECIDED
-      - in: query
+      - description: "The zero-based page number, counted from `after` if given; defaults\
+          \ to 0."
+        in: query
         name: page
         required: false
         schema:
@@ -1434,7 +1506,8 @@ paths:
           format: int32
           maximum: 100000
           minimum: 0
-      - in: query
+      - description: "The page size, at most 100; defaults to 20."
+        in: query
         name: size
         required: false
         schema:
@@ -1442,7 +1515,9 @@ paths:
           format: int32
           maximum: 100
           minimum: 1
-      - in: query
+      - description: "The pagination cursor: the ID of the item after which the page\
+          \ starts."
+        in: query
         name: after
         required: false
         schema:
@@ -1459,7 +1534,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: List the transfers of the uploaded bank statements
+      summary: List bank transfers
       tags:
       - BankTransfer
       x-roles:
@@ -1469,9 +1544,9 @@ paths:
   /api/bank-transfers/confirmations:
     post:
       description: |-
-        Each transfer becomes an entry of money of its order, as with `POST /api/orders/{id}/money-entries`. The answer does not wait until the orders are paid. An `effect` other than `PAYS` has to be repeated as `accept`.
+        Records each transfer as a payment entry on its matched order, like `POST /api/orders/{id}/money-entries`, without waiting for the orders to become paid. Acknowledge any `effect` other than `PAYS` by sending it as `accept`.
 
-        `result` is `DONE`, `UNCHANGED` for a transfer that was recorded before, or the reason why it was left out. `CHANGED` means that it was dismissed, or is not matched to `orderId`. `OWN_UPLOAD` means that the order belongs to the only member of staff who has uploaded the transfer.
+        `result` is `DONE`, `UNCHANGED` if already recorded, or the reason the transfer was skipped. `CHANGED` means that it was dismissed or is not matched to `orderId`. `OWN_UPLOAD` means that the order belongs to the only staff member who uploaded the transfer.
 
         **Roles:** `SUPPORT`, `ADMIN`.
       operationId: bankTransferConfirm
@@ -1490,7 +1565,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Record matched transfers as money
+      summary: Confirm bank transfers
       tags:
       - BankTransfer
       x-roles:
@@ -1499,7 +1574,7 @@ paths:
   /api/bank-transfers/dismissals:
     post:
       description: |-
-        A dismissed transfer stays known, so a later file does not bring it back. `result` is `DONE`, `UNCHANGED`, or `CHANGED` for a transfer that is recorded. It is `OWN_ORDER` or `CONFLICT_OF_INTEREST` if the transfer is matched to the caller's own order, or to one of a sale that the caller has entered.
+        Marks transfers as not to be recorded. Later imports do not restore them. `result` is `DONE`, `UNCHANGED`, or `CHANGED` if the transfer is already recorded. It is `OWN_ORDER` if the matched order is the caller's, and `CONFLICT_OF_INTEREST` if the order belongs to a sale that the caller entered.
 
         **Roles:** `SUPPORT`, `ADMIN`.
       operationId: bankTransferDismiss
@@ -1518,7 +1593,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Dismiss transfers that are not to be recorded
+      summary: Dismiss bank transfers
       tags:
       - BankTransfer
       x-roles:
@@ -1527,14 +1602,15 @@ paths:
   /api/bank-transfers/{id}/assignment:
     post:
       description: |-
-        The transfer may be unmatched, or matched to another order. If it does not simply pay the order, the answer is `EFFECT_NOT_ACCEPTED` with the `effect`, and the call has to be repeated with that effect as `accept`. The money for an order that was reinstated goes to the new one. To undo the call, withdraw the order's entry of money.
+        Records a transfer that is unmatched or matched to another order. Unless it pays the order exactly, the request fails with `EFFECT_NOT_ACCEPTED` and an `effect`; retry with that value as `accept`. Payments for a reinstated order go to the new order. To undo an assignment, void the order's payment entry.
 
         **Roles:** `SUPPORT`, `ADMIN`.
 
         **Problem codes:** 403 `CONFLICT_OF_INTEREST`, `OWN_ORDER`, `OWN_UPLOAD`; 404 `ORDER_NOT_FOUND`, `TRANSFER_NOT_FOUND`; 409 `EFFECT_NOT_ACCEPTED`, `NO_DIRECT_PAYMENT`, `TOO_MANY_ENTRIES`, `TRANSFER_DECIDED`, `TRANSFER_NOT_COUNTED`.
       operationId: bankTransferAssign
       parameters:
-      - in: path
+      - description: The bank transfer ID.
+        in: path
         name: id
         required: true
         schema:
@@ -1555,7 +1631,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Record a transfer for an order that staff have chosen
+      summary: Assign a bank transfer to an order
       tags:
       - BankTransfer
       x-problem-codes:
@@ -1575,14 +1651,15 @@ paths:
   /api/bank-transfers/{id}/dismissal:
     delete:
       description: |-
-        The call has no effect on a transfer that is open.
+        Undoes a dismissal. Has no effect on an open transfer.
 
         **Roles:** `SUPPORT`, `ADMIN`.
 
         **Problem codes:** 404 `TRANSFER_NOT_FOUND`; 409 `TRANSFER_DECIDED`.
       operationId: bankTransferReopen
       parameters:
-      - in: path
+      - description: The bank transfer ID.
+        in: path
         name: id
         required: true
         schema:
@@ -1597,7 +1674,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Open a dismissed transfer again
+      summary: Reopen a bank transfer
       tags:
       - BankTransfer
       x-problem-codes:
@@ -1609,7 +1686,7 @@ paths:
   /api/billing-addresses/latest:
     get:
       description: |-
-        The pages propose it for the next order.
+        Returns the billing address last used on the caller's orders, to prefill the next one.
 
         **Roles:** `CUSTOMER`.
       operationId: orderInvoiceLatestBillingAddress
@@ -1622,7 +1699,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Get the billing address that the caller's orders had last
+      summary: Retrieve your latest billing address
       tags:
       - OrderInvoice
       x-roles:
@@ -1630,7 +1707,7 @@ paths:
   /api/carriers:
     get:
       description: |-
-        The parcels of these carriers get a `trackingUrl`.
+        Returns the carriers in the shop's country whose parcels get a `trackingUrl`.
 
         **Roles:** `CELLAR`, `ADMIN`.
       operationId: fulfilmentCarriers
@@ -1645,7 +1722,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: List the carriers whose parcels can be tracked
+      summary: List carriers
       tags:
       - Fulfilment
       x-roles:
@@ -1654,9 +1731,9 @@ paths:
   /api/checkout:
     get:
       description: |-
-        A checkout shows these before an order or even an account exists. `stores` are those that take orders. `ways` are the payment methods for an order outside a sale, with the time to pay in each. A visitor gets those that the shop offers to all customers, and a member also those of the member's groups.
+        Returns the pick-up stores, and the payment methods and payment windows for catalogue orders. No order or account is required. Anonymous callers get the methods offered to all customers; logged-in customers also get those offered to their groups.
 
-        **Roles:** none; the call needs no token.
+        **Roles:** none; no authentication is required.
       operationId: orderWaysCheckoutOptions
       responses:
         "200":
@@ -1670,13 +1747,13 @@ paths:
       security:
       - {}
       - token: []
-      summary: Get the stores and the payment methods for a new order
+      summary: Retrieve checkout options
       tags:
       - OrderWays
   /api/closure:
     delete:
       description: |-
-        The shop takes orders again at once.
+        Reopens the shop immediately, or cancels a scheduled closure.
 
         **Roles:** `ADMIN`.
       operationId: closureRemove
@@ -1685,16 +1762,16 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
-      summary: End the shop's holidays
+      summary: End the holiday closure
       tags:
       - Closure
       x-roles:
       - ADMIN
     get:
       description: |-
-        While `closed` is true, new orders, entries, allocation requests and grants get `SHOP_CLOSED` with `until` and `message`. A repeated request for an earlier order still gets its stored answer. Closed days move the deadlines of customers.
+        Returns the current or next closure. While `closed` is true, new orders, entries, allocation requests and grants fail with `SHOP_CLOSED`, which includes `until` and `message`. Idempotent retries of earlier orders still return their stored response. A closure extends customers' deadlines.
 
-        **Roles:** none; the call needs no token.
+        **Roles:** none; no authentication is required.
       operationId: closureFind
       responses:
         "200":
@@ -1706,12 +1783,12 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
       security: []
-      summary: Get the present or next holidays
+      summary: Retrieve the holiday closure
       tags:
       - Closure
     put:
       description: |-
-        Without `from`, the holidays begin now. `until` must be within a year.
+        Replaces any existing closure. `from` defaults to now, and `until` must be within a year.
 
         **Roles:** `ADMIN`.
       operationId: closureSet
@@ -1730,7 +1807,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Close the shop for holidays
+      summary: Schedule a holiday closure
       tags:
       - Closure
       x-roles:
@@ -1740,12 +1817,14 @@ paths:
       description: |-
         Customers claim a coupon with `POST /api/coupon-campaigns/{campaignId}/claims`.
 
-        **Roles:** none; the call needs no token.
+        **Roles:** none; no authentication is required.
 
         **Problem codes:** 403 `ADULT_CHECK_REQUIRED`.
       operationId: campaignList
       parameters:
-      - in: query
+      - description: "The zero-based page number, counted from `after` if given; defaults\
+          \ to 0."
+        in: query
         name: page
         required: false
         schema:
@@ -1753,7 +1832,8 @@ paths:
           format: int32
           maximum: 100000
           minimum: 0
-      - in: query
+      - description: "The page size, at most 100; defaults to 20."
+        in: query
         name: size
         required: false
         schema:
@@ -1761,7 +1841,9 @@ paths:
           format: int32
           maximum: 100
           minimum: 1
-      - in: query
+      - description: "The pagination cursor: the ID of the item after which the page\
+          \ starts."
+        in: query
         name: after
         required: false
         schema:
@@ -1779,21 +1861,21 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
       security: []
-      summary: List the coupon campaigns
+      summary: List coupon campaigns
       tags:
       - Campaign
       x-problem-codes:
       - 403 ADULT_CHECK_REQUIRED
     post:
       description: |-
-        The `type` of the discount is `AMOUNT` or `PERCENT`. A campaign has up to 1,000,000 coupons.
+        The discount `type` is `AMOUNT` or `PERCENT`. A campaign can have up to 1,000,000 coupons.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 409 `REQUEST_IN_PROGRESS`; 422 `IDEMPOTENCY_KEY_REUSED`.
       operationId: campaignCreate
       parameters:
-      - description: A repeated request with the same key has no second effect.
+      - description: A unique key that makes the request safe to retry.
         in: header
         name: Idempotency-Key
         schema:
@@ -1834,9 +1916,9 @@ paths:
   /api/coupon-campaigns/receipt-keys:
     get:
       description: |-
-        The answer is a JWK set.
+        Returns a JSON Web Key Set (JWKS).
 
-        **Roles:** none; the call needs no token.
+        **Roles:** none; no authentication is required.
 
         **Problem codes:** 403 `ADULT_CHECK_REQUIRED`.
       operationId: campaignReportReceiptKeys
@@ -1851,7 +1933,7 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
       security: []
-      summary: Get the public keys of the receipts of claims
+      summary: List claim receipt public keys
       tags:
       - CampaignReport
       x-problem-codes:
@@ -1859,14 +1941,15 @@ paths:
   /api/coupon-campaigns/{campaignId}:
     get:
       description: |-
-        A claim shortly before the start takes part in a lottery, and `lotteryHash` is the hash of that lottery's secret.
+        Claims made just before the start enter a lottery. `lotteryHash` is the hash of the lottery secret.
 
-        **Roles:** none; the call needs no token.
+        **Roles:** none; no authentication is required.
 
         **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `CAMPAIGN_NOT_FOUND`.
       operationId: campaignOne
       parameters:
-      - in: path
+      - description: The campaign ID.
+        in: path
         name: campaignId
         required: true
         schema:
@@ -1882,7 +1965,7 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
       security: []
-      summary: Get a coupon campaign
+      summary: Retrieve a coupon campaign
       tags:
       - Campaign
       x-problem-codes:
@@ -1891,14 +1974,15 @@ paths:
   /api/coupon-campaigns/{campaignId}/admissions:
     get:
       description: |-
-        The log is available once the campaign has ended. `docs/admission-log.md` describes it.
+        Available after the campaign ends. See `docs/admission-log.md` for the format.
 
         **Roles:** `CUSTOMER`.
 
         **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `CAMPAIGN_NOT_FOUND`; 409 `CAMPAIGN_NOT_OVER`.
       operationId: campaignReportAdmissions
       parameters:
-      - in: path
+      - description: The campaign ID.
+        in: path
         name: campaignId
         required: true
         schema:
@@ -1914,7 +1998,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Download the admission log of a campaign
+      summary: Download a campaign's admission log
       tags:
       - CampaignReport
       x-problem-codes:
@@ -1926,14 +2010,15 @@ paths:
   /api/coupon-campaigns/{campaignId}/audit:
     get:
       description: |-
-        The answer has the same counts from both, which should agree.
+        Returns the counts from Redis and PostgreSQL, which should match.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `CAMPAIGN_NOT_FOUND`.
       operationId: campaignReportAudit
       parameters:
-      - in: path
+      - description: The campaign ID.
+        in: path
         name: campaignId
         required: true
         schema:
@@ -1948,7 +2033,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Compare a campaign in Redis and in the database
+      summary: Check a campaign's consistency
       tags:
       - CampaignReport
       x-problem-codes:
@@ -1958,20 +2043,23 @@ paths:
   /api/coupon-campaigns/{campaignId}/claims:
     post:
       description: |-
-        The answer is 201 with the outcome `ASSIGNED` and a `couponCode`, or 202 with `WAITING` and a `position` on the waitlist. A repeated claim gets 200 with the current state. `CAMPAIGN_NOT_OPEN` is the answer before `validFrom`, after `validUntil` and while the campaign is paused. The answer is 503 while Redis is down.
+        Returns 201 with the outcome `ASSIGNED` and a `couponCode`, or 202 with `WAITING` and a waitlist `position`. A retry returns 200 with the current state.
+
+        Returns `CAMPAIGN_NOT_OPEN` before `validFrom`, after `validUntil` and while the campaign is paused, and 503 while Redis is unavailable.
 
         **Roles:** `CUSTOMER`.
 
         **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `EMAIL_NOT_CONFIRMED`, `INELIGIBLE`; 404 `CAMPAIGN_NOT_FOUND`; 409 `CAMPAIGN_NOT_OPEN`, `REQUEST_IN_PROGRESS`; 422 `IDEMPOTENCY_KEY_REUSED`; 503 `SELLING_STOPPED`.
       operationId: claimClaim
       parameters:
-      - in: path
+      - description: The campaign ID.
+        in: path
         name: campaignId
         required: true
         schema:
           type: string
           format: uuid
-      - description: A repeated request with the same key has no second effect.
+      - description: A unique key that makes the request safe to retry.
         in: header
         name: Idempotency-Key
         schema:
@@ -1984,7 +2072,7 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/ClaimResponse"
-          description: Claimed before
+          description: Already claimed
         "201":
           content:
             application/json:
@@ -1999,7 +2087,7 @@ paths:
           description: WAITING
         default:
           $ref: "#/components/responses/Problem"
-      summary: "Claim a coupon, or a place on the waitlist for one"
+      summary: Claim a coupon
       tags:
       - Claim
       x-problem-codes:
@@ -2016,14 +2104,15 @@ paths:
   /api/coupon-campaigns/{campaignId}/claims/me:
     delete:
       description: |-
-        A customer who has a coupon gives it back with `DELETE /api/coupons/{code}` instead.
+        To return an assigned coupon, use `DELETE /api/coupons/{code}`.
 
         **Roles:** `CUSTOMER`.
 
         **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `NOT_IN_QUEUE`.
       operationId: claimLeave
       parameters:
-      - in: path
+      - description: The campaign ID.
+        in: path
         name: campaignId
         required: true
         schema:
@@ -2034,7 +2123,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
-      summary: Leave the waitlist of a campaign
+      summary: Leave a campaign's waitlist
       tags:
       - Claim
       x-problem-codes:
@@ -2044,14 +2133,15 @@ paths:
       - CUSTOMER
     get:
       description: |-
-        The answer has the customer's coupon, or the place on the waitlist.
+        Returns the current customer's coupon or waitlist position.
 
         **Roles:** `CUSTOMER`.
 
         **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `CAMPAIGN_NOT_FOUND`, `CLAIM_NOT_FOUND`; 409 `CAMPAIGN_NOT_OPEN`.
       operationId: claimMine
       parameters:
-      - in: path
+      - description: The campaign ID.
+        in: path
         name: campaignId
         required: true
         schema:
@@ -2066,7 +2156,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Get the customer's claim
+      summary: Retrieve your claim
       tags:
       - Claim
       x-problem-codes:
@@ -2079,14 +2169,15 @@ paths:
   /api/coupon-campaigns/{campaignId}/claims/me/receipt:
     get:
       description: |-
-        The receipt is a JWS (ES256) of `sub`, `pool`, `number`, `units`, `arrivedAt` and `admittedAt`. A customer without a coupon has none. `GET /api/coupon-campaigns/receipt-keys` has the keys that verify it.
+        The receipt is a JWS (ES256) of `sub`, `pool`, `number`, `units`, `arrivedAt` and `admittedAt`. It exists only for customers with a coupon. Verify it with the keys from `GET /api/coupon-campaigns/receipt-keys`.
 
         **Roles:** `CUSTOMER`.
 
         **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `CLAIM_NOT_FOUND`.
       operationId: claimReceipt
       parameters:
-      - in: path
+      - description: The campaign ID.
+        in: path
         name: campaignId
         required: true
         schema:
@@ -2101,7 +2192,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Get the signed receipt of the customer's claim
+      summary: Retrieve your claim receipt
       tags:
       - Claim
       x-problem-codes:
@@ -2112,14 +2203,15 @@ paths:
   /api/coupon-campaigns/{campaignId}/close:
     post:
       description: |-
-        No more coupons can be claimed or issued. With `revoke`, the unused coupons become invalid.
+        Stops further coupons from being claimed or issued. With `revoke`, also invalidates unused coupons.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `CAMPAIGN_NOT_FOUND`.
       operationId: campaignClose
       parameters:
-      - in: path
+      - description: The campaign ID.
+        in: path
         name: campaignId
         required: true
         schema:
@@ -2150,20 +2242,21 @@ paths:
   /api/coupon-campaigns/{campaignId}/issues:
     post:
       description: |-
-        The new coupons go to the waitlist first. The answer is `CAMPAIGN_NOT_OPEN` after the campaign's end.
+        New coupons go to the waitlist first. Returns `CAMPAIGN_NOT_OPEN` if the campaign has ended.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `CAMPAIGN_NOT_FOUND`; 409 `CAMPAIGN_LIMIT_REACHED`, `CAMPAIGN_NOT_OPEN`, `REQUEST_IN_PROGRESS`; 422 `IDEMPOTENCY_KEY_REUSED`.
       operationId: campaignIssue
       parameters:
-      - in: path
+      - description: The campaign ID.
+        in: path
         name: campaignId
         required: true
         schema:
           type: string
           format: uuid
-      - description: A repeated request with the same key has no second effect.
+      - description: A unique key that makes the request safe to retry.
         in: header
         name: Idempotency-Key
         schema:
@@ -2199,14 +2292,15 @@ paths:
   /api/coupon-campaigns/{campaignId}/resume:
     post:
       description: |-
-        A campaign pauses by itself when Redis and PostgreSQL differ.
+        A campaign pauses automatically when its counts in Redis and PostgreSQL differ.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `CAMPAIGN_NOT_FOUND`.
       operationId: campaignResume
       parameters:
-      - in: path
+      - description: The campaign ID.
+        in: path
         name: campaignId
         required: true
         schema:
@@ -2221,7 +2315,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Resume a campaign that has paused
+      summary: Resume a coupon campaign
       tags:
       - Campaign
       x-problem-codes:
@@ -2231,14 +2325,15 @@ paths:
   /api/coupon-campaigns/{campaignId}/statistics:
     get:
       description: |-
-        The answer has the counts `requests`, `admitted`, `waiting`, `duplicates` and `givenBack`, in total and for each second. Once the campaign has ended, `series` has only the last 90 days.
+        Returns total and per-second counts of `requests`, `admitted`, `waiting`, `duplicates` and `givenBack`. After the campaign ends, `series` covers only the last 90 days.
 
-        **Roles:** none; the call needs no token.
+        **Roles:** none; no authentication is required.
 
         **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `CAMPAIGN_NOT_FOUND`.
       operationId: campaignReportStatistics
       parameters:
-      - in: path
+      - description: The campaign ID.
+        in: path
         name: campaignId
         required: true
         schema:
@@ -2254,7 +2349,7 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
       security: []
-      summary: Get the statistics of a campaign
+      summary: Retrieve campaign statistics
       tags:
       - CampaignReport
       x-problem-codes:
@@ -2263,12 +2358,14 @@ paths:
   /api/coupons:
     get:
       description: |-
-        An order takes the code of one of these coupons as its `couponCode`.
+        To redeem a coupon, send its code as an order's `couponCode`.
 
         **Roles:** `CUSTOMER`.
       operationId: ownCouponOwn
       parameters:
-      - in: query
+      - description: "The zero-based page number, counted from `after` if given; defaults\
+          \ to 0."
+        in: query
         name: page
         required: false
         schema:
@@ -2276,7 +2373,8 @@ paths:
           format: int32
           maximum: 100000
           minimum: 0
-      - in: query
+      - description: "The page size, at most 100; defaults to 20."
+        in: query
         name: size
         required: false
         schema:
@@ -2284,7 +2382,9 @@ paths:
           format: int32
           maximum: 100
           minimum: 1
-      - in: query
+      - description: "The pagination cursor: the ID of the item after which the page\
+          \ starts."
+        in: query
         name: after
         required: false
         schema:
@@ -2301,7 +2401,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: List the customer's coupons
+      summary: List your coupons
       tags:
       - OwnCoupon
       x-roles:
@@ -2309,14 +2409,17 @@ paths:
   /api/coupons/{code}:
     delete:
       description: |-
-        In a code, case and hyphens do not matter. The letters I and L are read as 1, and O as 0. A coupon cannot be given back while an order uses it. The answer is 429 if, within 10 minutes, one account has sent 10 wrong codes (including those in orders) or one IP address has sent 100.
+        Codes ignore case and hyphens; I and L are read as 1, and O as 0. A coupon cannot be returned while an order uses it.
+
+        Returns 429 after 10 invalid codes per account (including those in orders) or 100 per IP address within 10 minutes.
 
         **Roles:** `CUSTOMER`.
 
         **Problem codes:** 404 `COUPON_NOT_FOUND`; 409 `COUPON_IN_USE`.
       operationId: giveBackGiveBack
       parameters:
-      - in: path
+      - description: The coupon code.
+        in: path
         name: code
         required: true
         schema:
@@ -2326,7 +2429,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
-      summary: Give a coupon back
+      summary: Return a coupon
       tags:
       - GiveBack
       x-problem-codes:
@@ -2337,7 +2440,7 @@ paths:
   /api/customer-groups:
     get:
       description: |-
-        `consenting` counts the members who may be sent advertising.
+        `consenting` counts the members who may be sent marketing emails.
 
         **Roles:** `SUPPORT`, `ADMIN`.
       operationId: customerGroupCustomerGroups
@@ -2352,7 +2455,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: List the groups of customers
+      summary: List customer groups
       tags:
       - CustomerGroup
       x-roles:
@@ -2360,7 +2463,7 @@ paths:
       - ADMIN
     post:
       description: |-
-        A name has up to 60 characters. It is taken even if another group has it in different upper and lower case.
+        The name can be up to 60 characters and must be unique, ignoring case.
 
         **Roles:** `ADMIN`.
 
@@ -2381,7 +2484,7 @@ paths:
           description: Created
         default:
           $ref: "#/components/responses/Problem"
-      summary: Create a group of customers
+      summary: Create a customer group
       tags:
       - CustomerGroup
       x-problem-codes:
@@ -2391,14 +2494,15 @@ paths:
   /api/customer-groups/{id}:
     delete:
       description: |-
-        The accounts of its members stay. A tier of a sale event whose group does not exist has no customers.
+        Member accounts are kept. A sale tier that refers to the deleted group matches no customers.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `NOT_FOUND`.
       operationId: customerGroupDeleteGroup
       parameters:
-      - in: path
+      - description: The customer group ID.
+        in: path
         name: id
         required: true
         schema:
@@ -2409,7 +2513,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
-      summary: Delete a group of customers
+      summary: Delete a customer group
       tags:
       - CustomerGroup
       x-problem-codes:
@@ -2418,14 +2522,15 @@ paths:
       - ADMIN
     put:
       description: |-
-        A name has up to 60 characters. It is taken even if another group has it in different upper and lower case.
+        The name can be up to 60 characters and must be unique, ignoring case.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `NOT_FOUND`; 409 `GROUP_NAME_TAKEN`.
       operationId: customerGroupRenameGroup
       parameters:
-      - in: path
+      - description: The customer group ID.
+        in: path
         name: id
         required: true
         schema:
@@ -2442,7 +2547,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
-      summary: Rename a group of customers
+      summary: Rename a customer group
       tags:
       - CustomerGroup
       x-problem-codes:
@@ -2453,20 +2558,22 @@ paths:
   /api/customer-groups/{id}/claim-links:
     post:
       description: |-
-        The link is mailed to the group's unclaimed accounts that are not blocked. The call leaves out those with a valid link from staff (`invitedBefore`), and by default those who have refused advertising (`refusing`).
+        Emails a claim link to the group's unclaimed, unblocked accounts. Skips accounts with a valid staff invitation (`invitedBefore`) and, by default, those that opted out of marketing (`refusing`).
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `NOT_FOUND`.
       operationId: groupInvitationInviteGroup
       parameters:
-      - in: path
+      - description: The customer group ID.
+        in: path
         name: id
         required: true
         schema:
           type: string
           format: uuid
-      - in: query
+      - description: Whether to also invite customers who opted out of marketing.
+        in: query
         name: includeRefusing
         required: false
         schema:
@@ -2481,7 +2588,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Send a group the links that claim its imported accounts
+      summary: Send account invitations to a group
       tags:
       - GroupInvitation
       x-problem-codes:
@@ -2491,14 +2598,15 @@ paths:
   /api/customer-groups/{id}/members:
     get:
       description: |-
-        The members are ordered by name.
+        Returns members sorted by name.
 
         **Roles:** `SUPPORT`, `ADMIN`.
 
         **Problem codes:** 404 `NOT_FOUND`.
       operationId: customerGroupGroupMembers
       parameters:
-      - in: path
+      - description: The customer group ID.
+        in: path
         name: id
         required: true
         schema:
@@ -2515,7 +2623,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: List the customers in a group
+      summary: List group members
       tags:
       - CustomerGroup
       x-problem-codes:
@@ -2525,14 +2633,15 @@ paths:
       - ADMIN
     post:
       description: |-
-        Each list has at most 1,000 ids, and unknown ids are ignored. A customer can be in 20 groups. The change appears in a member's access token after the next refresh.
+        Each list accepts up to 1,000 IDs; unknown IDs are ignored. A customer can belong to up to 20 groups. Access tokens reflect the change after the next refresh.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `NOT_FOUND`; 409 `TOO_MANY_GROUPS`.
       operationId: customerGroupChangeGroupMembers
       parameters:
-      - in: path
+      - description: The customer group ID.
+        in: path
         name: id
         required: true
         schema:
@@ -2549,7 +2658,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
-      summary: "Add customers to a group, or remove them"
+      summary: Add or remove group members
       tags:
       - CustomerGroup
       x-problem-codes:
@@ -2560,12 +2669,13 @@ paths:
   /api/customers:
     get:
       description: |-
-        At most 20 customers are found by a part of the recipient's name, or by the phone number, of which the last 4 to 8 digits are compared. The answer is 503 while user-service is down.
+        Returns up to 20 customers that match part of a recipient's name, or the last 4 to 8 digits of a phone number. Returns 503 if user-service is unavailable.
 
         **Roles:** `SUPPORT`, `ADMIN`.
       operationId: customerFind_1
       parameters:
-      - in: query
+      - description: "A phone number, or part of a recipient's name."
+        in: query
         name: q
         required: true
         schema:
@@ -2583,7 +2693,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Search for customers by the details of a delivery
+      summary: Search customers by delivery details
       tags:
       - Customer
       x-roles:
@@ -2592,12 +2702,13 @@ paths:
   /api/customers/directory:
     get:
       description: |-
-        `sort` is `NEWEST` by default. The answer is 503 while user-service is down.
+        Returns customers with their spending, newest first by default. Returns 503 if user-service is unavailable.
 
         **Roles:** `SUPPORT`, `ADMIN`.
       operationId: customerDirectoryCustomerDirectory
       parameters:
-      - in: query
+      - description: The customer group ID to filter by.
+        in: query
         name: group
         required: false
         schema:
@@ -2605,7 +2716,8 @@ paths:
           - string
           - "null"
           format: uuid
-      - in: query
+      - description: The account category to filter by.
+        in: query
         name: only
         required: false
         schema:
@@ -2616,7 +2728,8 @@ paths:
           - CONSENTING
           - NOT_CONSENTING
           - UNCLAIMED
-      - in: query
+      - description: The sort order; defaults to `NEWEST`.
+        in: query
         name: sort
         required: false
         schema:
@@ -2628,7 +2741,9 @@ paths:
           - NAME
           - SPENT
           - LAST_ORDER
-      - in: query
+      - description: "The zero-based page number, counted from `after` if given; defaults\
+          \ to 0."
+        in: query
         name: page
         required: false
         schema:
@@ -2636,7 +2751,8 @@ paths:
           format: int32
           maximum: 100000
           minimum: 0
-      - in: query
+      - description: "The page size, at most 100; defaults to 20."
+        in: query
         name: size
         required: false
         schema:
@@ -2644,7 +2760,9 @@ paths:
           format: int32
           maximum: 100
           minimum: 1
-      - in: query
+      - description: "The pagination cursor: the ID of the item after which the page\
+          \ starts."
+        in: query
         name: after
         required: false
         schema:
@@ -2661,7 +2779,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: List the customers with what they have spent
+      summary: List customers
       tags:
       - CustomerDirectory
       x-roles:
@@ -2670,12 +2788,13 @@ paths:
   /api/customers/{id}/claims:
     get:
       description: |-
-        The coupons are listed without their codes.
+        Returns the 20 most recent coupons and waitlist entries, without coupon codes.
 
         **Roles:** `SUPPORT`, `ADMIN`.
       operationId: customerClaimsList
       parameters:
-      - in: path
+      - description: The customer ID.
+        in: path
         name: id
         required: true
         schema:
@@ -2692,7 +2811,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: List a customer's coupons and places on their waitlists
+      summary: List a customer's coupon claims
       tags:
       - CustomerClaims
       x-roles:
@@ -2701,14 +2820,15 @@ paths:
   /api/customers/{id}/contact:
     get:
       description: |-
-        The contact is kept only while a paid order has not arrived, a return is open, or a refund is open or can still fail.
+        Contact details are retained only while the shop may owe the customer money: a paid order has not arrived, a return is open, or a refund is pending or can still fail.
 
         **Roles:** `SUPPORT`, `ADMIN`.
 
         **Problem codes:** 404 `NOT_FOUND`.
       operationId: customerContact
       parameters:
-      - in: path
+      - description: The customer ID.
+        in: path
         name: id
         required: true
         schema:
@@ -2723,7 +2843,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Get the contact of a customer who has deleted the account
+      summary: Retrieve a deleted customer's contact details
       tags:
       - Customer
       x-problem-codes:
@@ -2734,12 +2854,13 @@ paths:
   /api/customers/{id}/events:
     get:
       description: |-
-        The answer has the last 20 sale events and allocations of the customer, with the shop's last three sale events. `result` is a refusal of an entry, `WAITING`, `LEFT` or `NOT_SERVED`, and in a ballot `LOT_ENTERED`, `LOT_WITHDRAWN` or `LOT_EXCLUDED`. The wines of one offer are added up. Refusals are listed once each, until 30 days after the event.
+        Returns the customer's last 20 sales, including allocations, and the shop's last three sales. `result` is a rejection reason, `WAITING`, `LEFT` or `NOT_SERVED`, or for a ballot `LOT_ENTERED`, `LOT_WITHDRAWN` or `LOT_EXCLUDED`. Quantities are summed across a sale's wines. Each rejection is listed once, and retained for 30 days after the sale.
 
         **Roles:** `SUPPORT`, `ADMIN`.
       operationId: customerEvents
       parameters:
-      - in: path
+      - description: The customer ID.
+        in: path
         name: id
         required: true
         schema:
@@ -2756,7 +2877,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: List the sale events that a customer took part in
+      summary: List a customer's sale activity
       tags:
       - Customer
       x-roles:
@@ -2765,18 +2886,21 @@ paths:
   /api/customers/{id}/orders:
     get:
       description: |-
-        The newest order comes first.
+        Returns the customer's orders, newest first.
 
         **Roles:** `SUPPORT`, `ADMIN`.
       operationId: customerOrderList
       parameters:
-      - in: path
+      - description: The customer ID.
+        in: path
         name: id
         required: true
         schema:
           type: string
           format: uuid
-      - in: query
+      - description: "The zero-based page number, counted from `after` if given; defaults\
+          \ to 0."
+        in: query
         name: page
         required: false
         schema:
@@ -2784,7 +2908,8 @@ paths:
           format: int32
           maximum: 100000
           minimum: 0
-      - in: query
+      - description: "The page size, at most 100; defaults to 20."
+        in: query
         name: size
         required: false
         schema:
@@ -2792,7 +2917,9 @@ paths:
           format: int32
           maximum: 100
           minimum: 1
-      - in: query
+      - description: "The pagination cursor: the ID of the item after which the page\
+          \ starts."
+        in: query
         name: after
         required: false
         schema:
@@ -2817,20 +2944,21 @@ paths:
       - ADMIN
     post:
       description: |-
-        This works like `POST /api/orders`, but without `termsVersion`, `confirmedAge` and `Prefer`. The order belongs to the customer, names the member of staff in `placedBy`, and has the same time to pay as a served backorder. `EMAIL_NOT_CONFIRMED` and `ADULT_CHECK_REQUIRED` are about the customer.
+        Places an order on a customer's behalf, such as a phone order. Works like `POST /api/orders`, without `termsVersion`, `confirmedAge` and `Prefer`. The customer is notified by email, and accepts the terms by paying. The order records the staff member in `placedBy`, and has the same payment window as a filled backorder. `EMAIL_NOT_CONFIRMED` and `ADULT_CHECK_REQUIRED` refer to the customer.
 
         **Roles:** `SUPPORT`, `ADMIN`.
 
         **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `EMAIL_NOT_CONFIRMED`, `OWN_ORDER`; 404 `CUSTOMER_NOT_FOUND`; 409 `COUNTRY_NOT_SERVED`, `FULFILMENT_NOT_POSSIBLE`, `ORDERING_PAUSED`, `REQUEST_IN_PROGRESS`, `RESERVATION_LIMIT_REACHED`, `SHOP_CLOSED`, `UNPAID_LIMIT_REACHED`; 422 `IDEMPOTENCY_KEY_REUSED`; 503 `SELLING_STOPPED`.
       operationId: customerOrderPlace
       parameters:
-      - in: path
+      - description: The customer ID.
+        in: path
         name: id
         required: true
         schema:
           type: string
           format: uuid
-      - description: A repeated request with the same key has no second effect.
+      - description: A unique key that makes the request safe to retry.
         in: header
         name: Idempotency-Key
         schema:
@@ -2852,7 +2980,7 @@ paths:
           description: Accepted
         default:
           $ref: "#/components/responses/Problem"
-      summary: Place an order for a customer who calls
+      summary: Place an order for a customer
       tags:
       - CustomerOrder
       x-problem-codes:
@@ -2875,12 +3003,13 @@ paths:
   /api/customers/{id}/spending:
     get:
       description: |-
-        `spent` is what the customer has paid, less refunds and chargebacks. Test payments do not count once the shop is live.
+        Returns the customer's payments less refunds and chargebacks. Test payments are excluded once the shop is live.
 
         **Roles:** `SUPPORT`, `ADMIN`.
       operationId: customerDirectoryCustomerSpending
       parameters:
-      - in: path
+      - description: The customer ID.
+        in: path
         name: id
         required: true
         schema:
@@ -2895,7 +3024,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Get what a customer has spent
+      summary: Retrieve a customer's spending
       tags:
       - CustomerDirectory
       x-roles:
@@ -2904,12 +3033,13 @@ paths:
   /api/customers/{id}/unpaid-limit:
     delete:
       description: |-
-        The customer's raised limit is removed.
+        Removes the customer-specific limit, so that the shop-wide limit applies.
 
         **Roles:** `ADMIN`.
       operationId: customerReset
       parameters:
-      - in: path
+      - description: The customer ID.
+        in: path
         name: id
         required: true
         schema:
@@ -2920,19 +3050,20 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
-      summary: Apply the shop's limit of unpaid bottles to a customer again
+      summary: Reset a customer's unpaid bottle limit
       tags:
       - Customer
       x-roles:
       - ADMIN
     get:
       description: |-
-        The limit applies to the bottles of all unpaid orders, and 0 means that there is none. Orders that staff place or grant may exceed it.
+        The limit applies across all unpaid orders; 0 means no limit. Orders placed or granted by staff can exceed it.
 
         **Roles:** `SUPPORT`, `ADMIN`.
       operationId: customerFind
       parameters:
-      - in: path
+      - description: The customer ID.
+        in: path
         name: id
         required: true
         schema:
@@ -2947,7 +3078,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Get how many unpaid bottles a customer may have
+      summary: Retrieve a customer's unpaid bottle limit
       tags:
       - Customer
       x-roles:
@@ -2955,14 +3086,15 @@ paths:
       - ADMIN
     put:
       description: |-
-        The new limit has to be above the shop's limit.
+        The new limit must exceed the shop-wide limit.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `CUSTOMER_NOT_FOUND`.
       operationId: customerRaise
       parameters:
-      - in: path
+      - description: The customer ID.
+        in: path
         name: id
         required: true
         schema:
@@ -2983,7 +3115,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Raise a customer's limit of unpaid bottles
+      summary: Raise a customer's unpaid bottle limit
       tags:
       - Customer
       x-problem-codes:
@@ -2993,7 +3125,9 @@ paths:
   /api/databases:
     get:
       description: |-
-        `rewind` is present while a database has lost the changes from between `lostAfter` and `noticedAt`, and no administrator has resolved that. From a data loss of orders, stock, coupons or sagas until the end of the first audit after it, a shipment, a readiness and a collection get `SHIPPING_STOPPED`, and the rows of a tracking file get that result. `differingClocks` lists `PostgreSQL` or `Redis` if its clock differs from the service's clock by more than 2 s.
+        Reports data loss and clock skew for each service. `rewind` is present if a database lost changes between `lostAfter` and `noticedAt`, until an administrator resolves it. After a loss of order, stock, coupon or saga data, shipping, marking as ready, pick-up and tracking file rows fail with `SHIPPING_STOPPED` until the next audit completes.
+
+        `differingClocks` lists `PostgreSQL` or `Redis` if its clock differs from the service's by more than 2 seconds.
 
         **Roles:** `ADMIN`.
       operationId: databasesList
@@ -3006,8 +3140,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: "List the databases of all services, with data losses and differing\
-        \ clocks"
+      summary: Retrieve database health
       tags:
       - Databases
       x-roles:
@@ -3015,19 +3148,21 @@ paths:
   /api/databases/{service}/rewinds/{id}/resolution:
     post:
       description: |-
-        The selling that was stopped because of the data loss resumes within 3 s. The call can be repeated. The answer is 503 if the service does not answer.
+        Sales suspended by the data loss resume within 3 seconds. This endpoint is idempotent. Returns 503 if the service does not respond.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `NOT_FOUND`.
       operationId: databasesResolve
       parameters:
-      - in: path
+      - description: The name of the service that owns the database.
+        in: path
         name: service
         required: true
         schema:
           type: string
-      - in: path
+      - description: The data loss ID.
+        in: path
         name: id
         required: true
         schema:
@@ -3048,7 +3183,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Resolve the data loss of a database
+      summary: Resolve a data loss
       tags:
       - Databases
       x-problem-codes:
@@ -3058,12 +3193,14 @@ paths:
   /api/dead-letters:
     get:
       description: |-
-        The newest dead letter comes first. `q` is a key, a message's id, a type, or a part of the error or the payload. The payload is cut after 8,000 characters. `unavailable` lists the services that did not answer, and the answer is 503 if none answered.
+        Returns dead letters from all services, newest first. Payloads are truncated to 8,000 characters. `unavailable` lists services that did not respond. Returns 503 if none responded.
 
         **Roles:** `ADMIN`.
       operationId: deadLettersSearch
       parameters:
-      - in: query
+      - description: "The zero-based page number, counted from `after` if given; defaults\
+          \ to 0."
+        in: query
         name: page
         required: false
         schema:
@@ -3071,7 +3208,8 @@ paths:
           format: int32
           maximum: 100000
           minimum: 0
-      - in: query
+      - description: "The page size, at most 100; defaults to 20."
+        in: query
         name: size
         required: false
         schema:
@@ -3079,7 +3217,9 @@ paths:
           format: int32
           maximum: 100
           minimum: 1
-      - in: query
+      - description: "The pagination cursor: the ID of the item after which the page\
+          \ starts."
+        in: query
         name: after
         required: false
         schema:
@@ -3087,12 +3227,14 @@ paths:
           - string
           - "null"
           format: uuid
-      - in: query
+      - description: The source topic to filter by.
+        in: query
         name: topic
         required: false
         schema:
           type: string
-      - in: query
+      - description: The status to filter by.
+        in: query
         name: status
         required: false
         schema:
@@ -3101,7 +3243,9 @@ paths:
           - WAITING
           - REDRIVEN
           - DISCARDED
-      - in: query
+      - description: "A record key, message ID, message type, or part of the error\
+          \ or payload."
+        in: query
         name: q
         required: false
         schema:
@@ -3115,7 +3259,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Search the dead letters of all services
+      summary: List dead letters
       tags:
       - DeadLetters
       x-roles:
@@ -3123,14 +3267,15 @@ paths:
   /api/dead-letters/{id}/discard:
     post:
       description: |-
-        The call can be repeated, and a redriven letter gets `WRONG_STATUS`. The answer is 503 if its service may be down.
+        This endpoint is idempotent. Returns `WRONG_STATUS` if the message was redriven, and 503 if its service may be unavailable.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `NOT_FOUND`; 409 `WRONG_STATUS`.
       operationId: deadLettersDiscard
       parameters:
-      - in: path
+      - description: The dead letter ID.
+        in: path
         name: id
         required: true
         schema:
@@ -3161,14 +3306,15 @@ paths:
   /api/dead-letters/{id}/redrive:
     post:
       description: |-
-        The dead letter is then `REDRIVEN`, or still `WAITING` with the new `error` among its `actions`. Repeating a successful redrive has no effect, and a discarded letter gets `WRONG_STATUS`. The answer is 503 if its service may be down.
+        Reprocesses the message. It becomes `REDRIVEN`, or stays `WAITING` with the new `error` in `actions`. Retrying a successful redrive has no effect. Returns `WRONG_STATUS` if it was discarded, and 503 if its service may be unavailable.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `NOT_FOUND`; 409 `WRONG_STATUS`.
       operationId: deadLettersRedrive
       parameters:
-      - in: path
+      - description: The dead letter ID.
+        in: path
         name: id
         required: true
         schema:
@@ -3182,7 +3328,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Handle a dead letter again
+      summary: Redrive a dead letter
       tags:
       - DeadLetters
       x-problem-codes:
@@ -3193,12 +3339,14 @@ paths:
   /api/direct-payments:
     get:
       description: |-
-        These orders have an offline payment, and the oldest comes first. `state` is `AWAITED` (the order is `NOTPAYED`), `MISSING` (an entry that had paid the order was withdrawn) or `SURPLUS`.
+        Returns orders with an offline payment that is awaited, missing or overpaid, oldest first.
 
         **Roles:** `CELLAR`, `SUPPORT`, `ACCOUNTING`, `ADMIN`.
       operationId: moneyEntryList
       parameters:
-      - in: query
+      - description: "The balance to filter by: `AWAITED` (the order is unpaid), `MISSING`\
+          \ (the entry that paid it was voided) or `SURPLUS` (overpaid)."
+        in: query
         name: state
         required: true
         schema:
@@ -3207,7 +3355,8 @@ paths:
           - AWAITED
           - MISSING
           - SURPLUS
-      - in: query
+      - description: The payment method to filter by.
+        in: query
         name: way
         required: false
         schema:
@@ -3216,7 +3365,9 @@ paths:
           - PROVIDER
           - AT_PICKUP
           - TRANSFER
-      - in: query
+      - description: "The zero-based page number, counted from `after` if given; defaults\
+          \ to 0."
+        in: query
         name: page
         required: false
         schema:
@@ -3224,7 +3375,8 @@ paths:
           format: int32
           maximum: 100000
           minimum: 0
-      - in: query
+      - description: "The page size, at most 100; defaults to 20."
+        in: query
         name: size
         required: false
         schema:
@@ -3232,7 +3384,9 @@ paths:
           format: int32
           maximum: 100
           minimum: 1
-      - in: query
+      - description: "The pagination cursor: the ID of the item after which the page\
+          \ starts."
+        in: query
         name: after
         required: false
         schema:
@@ -3249,7 +3403,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: "List the orders whose money is awaited, missing or to be given back"
+      summary: List outstanding offline payments
       tags:
       - MoneyEntry
       x-roles:
@@ -3260,14 +3414,16 @@ paths:
   /api/events:
     get:
       description: |-
-        The release or ballot that was planned last comes first. With `current=true`, the list has only those that are planned or open. Allocations are not listed. `GET /api/events/{id}` explains the fields.
+        Returns releases and ballots, most recently created first. Allocations are not included. See `GET /api/events/{id}` for details of the fields.
 
-        **Roles:** none; the call needs no token.
+        **Roles:** none; no authentication is required.
 
         **Problem codes:** 403 `ADULT_CHECK_REQUIRED`.
       operationId: eventList
       parameters:
-      - in: query
+      - description: "The zero-based page number, counted from `after` if given; defaults\
+          \ to 0."
+        in: query
         name: page
         required: false
         schema:
@@ -3275,7 +3431,8 @@ paths:
           format: int32
           maximum: 100000
           minimum: 0
-      - in: query
+      - description: "The page size, at most 100; defaults to 20."
+        in: query
         name: size
         required: false
         schema:
@@ -3283,7 +3440,9 @@ paths:
           format: int32
           maximum: 100
           minimum: 1
-      - in: query
+      - description: "The pagination cursor: the ID of the item after which the page\
+          \ starts."
+        in: query
         name: after
         required: false
         schema:
@@ -3291,7 +3450,8 @@ paths:
           - string
           - "null"
           format: uuid
-      - in: query
+      - description: Whether to list only scheduled and open sales.
+        in: query
         name: current
         required: false
         schema:
@@ -3307,33 +3467,33 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
       security: []
-      summary: List the releases
+      summary: List sales
       tags:
       - Event
       x-problem-codes:
       - 403 ADULT_CHECK_REQUIRED
     post:
       description: |-
-        The event's units are set aside, and any that are `missing` are set aside as they come in. By default `perCustomer` is 1, `price` is the list price, and `waitingLine`, which gives the event a waitlist, is false.
+        Schedules a release (flash sale), allocation or ballot, and reserves its stock. Any `missing` units are reserved as they arrive.
 
-        - `tiers` open one after the other. A tier is for a grade or for a group, and the last tier is for all customers. A tier whose group does not exist has no customers. A tier can sell `quantity` units until the next one opens.
-        - `paymentWindow` is the time to pay for units from the waitlist or from an allocation request. It is an ISO 8601 duration of up to `P30D`, and the shop's default is `PT24H`. A window of an hour or more that would end between 22:00 and 9:00 ends at 9:00 instead.
-        - `story` is the body of `PUT /api/events/{id}/story`.
-        - `waysToPay` narrows the shop's payment methods, unless that would leave a customer none.
-        - `safeguards` work against scripts. `lotteryWindow` is from `PT1S`, the default, to `PT10M`. `confirmedBefore` admits accounts whose address was confirmed or imported before that time, and `boughtBefore: true` admits customers who paid for an order before the event was planned, unless all of that money has gone back. If both are set, a customer has to meet only one of them. With `reviewed: true`, related orders get the hold `REVIEW`.
+        - `tiers` open in sequence. Each targets a grade or group, and the last is open to all customers. A tier whose group does not exist admits no one. A tier can sell `quantity` units before the next opens.
+        - `paymentWindow` applies to waitlist and allocation request orders. It is an ISO 8601 duration of up to `P30D`; the shop default is `PT24H`. A window of an hour or more that would end between 22:00 and 9:00 ends at 9:00.
+        - `story` has the same format as in `PUT /api/events/{id}/story`.
+        - `waysToPay` restricts the shop's payment methods, unless that would leave a customer with none.
+        - `safeguards` protect against bots. `lotteryWindow` ranges from `PT1S` (the default) to `PT10M`. `confirmedBefore` admits accounts whose email address was confirmed or imported before that time. `boughtBefore: true` admits customers who paid for an order before the sale was created, unless that money was returned in full. If both are set, either is sufficient. `reviewed: true` puts related orders on a `REVIEW` hold.
 
-        **Several wines.** An event of any kind takes 1 to 12 `items` in place of `productId`, `quantity` and `price`. They share its name, times, tiers, safeguards and payment methods. An item's `tiers` has one element for each tier of the event, and absent limits are those of the event. `minimumBottles`, up to 999, is the least that a customer has to order. A wine that lacks units does not hold up the others, and joins when it has them.
+        **Multiple wines.** Any sale accepts 1 to 12 `items` instead of `productId`, `quantity` and `price`. They share its name, schedule, tiers, safeguards and payment methods. An item's `tiers` has one element per sale tier, and omitted limits default to the sale's. `minimumBottles` (up to 999) is the minimum order size. A wine with insufficient stock does not block the others, and joins when its stock arrives.
 
-        **A ballot** has `ballot`, and no tiers, waitlist, waiting room, pause or allocation requests. `startsAt` < `entriesUntil` ≤ `listClosesAt` < `drawAt` < `endsAt`, and entries last eight weeks at most. By default the list closes at `entriesUntil`, a person can win all wines, and the beacon is used if the shop has one. A beacon proves something only to entrants who see the list before `drawAt`, so leave at least an hour after `listClosesAt`. `usesBeacon` gets 400 if the server cannot verify a known round of the beacon.
+        **Ballots** require `ballot`, and do not support tiers, waitlists, waiting rooms, pausing or allocation requests. The schedule must satisfy `startsAt` < `entriesUntil` ≤ `listClosesAt` < `drawAt` < `endsAt`, with entries open for at most eight weeks. By default, the list closes at `entriesUntil`, a customer can win every wine, and the randomness beacon is used if configured. The beacon proves fairness only to entrants who see the list before `drawAt`, so allow at least an hour after `listClosesAt`. `usesBeacon` fails with 400 if the server cannot verify a known beacon round.
 
-        **An allocation** has `kind: "ALLOCATION"`, and is for the customers on its list, who can order their shares until `endsAt`. No offer is sent until it has all units of a wine. Each customer gets one offer and one reminder, and the offers are sent again when a further wine has its bottles. They contain the `message` of up to 2,000 characters. `leftover.to` is `SALE` (the default), `RELEASE` or `STAFF`.
+        **Allocations** (`kind: "ALLOCATION"`) let listed customers order their shares until `endsAt`. Offers are sent once a wine's stock is fully reserved, and again for each further wine. Each customer gets one offer and one reminder. Offers include `message` (up to 2,000 characters). `leftover.to` is `SALE` (the default), `RELEASE` or `STAFF`.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 409 `REQUEST_IN_PROGRESS`; 422 `IDEMPOTENCY_KEY_REUSED`.
       operationId: eventCreate
       parameters:
-      - description: A repeated request with the same key has no second effect.
+      - description: A unique key that makes the request safe to retry.
         in: header
         name: Idempotency-Key
         schema:
@@ -3363,7 +3523,7 @@ paths:
           description: Created
         default:
           $ref: "#/components/responses/Problem"
-      summary: "Plan a release, an allocation or a ballot"
+      summary: Create a sale
       tags:
       - Event
       x-problem-codes:
@@ -3374,9 +3534,9 @@ paths:
   /api/events/receipt-keys:
     get:
       description: |-
-        The answer is a JWK set.
+        Returns the public keys for entry receipts as a JWK set.
 
-        **Roles:** none; the call needs no token.
+        **Roles:** none; no authentication is required.
 
         **Problem codes:** 403 `ADULT_CHECK_REQUIRED`.
       operationId: eventReportReceiptKeys
@@ -3391,7 +3551,7 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
       security: []
-      summary: Get the public keys of the receipts of entries
+      summary: List receipt verification keys
       tags:
       - EventReport
       x-problem-codes:
@@ -3399,18 +3559,19 @@ paths:
   /api/events/{id}:
     delete:
       description: |-
-        The event is closed, can no longer be listed or found, and returns its units to the stock. The open offers of an allocation are withdrawn by mail.
+        Closes and hides a sale that has had no participants, and returns its units to stock. An allocation's open offers are withdrawn by email.
 
-        - `EVENT_HAS_CUSTOMERS` means that a customer was ever admitted or on the waitlist, or that an allocation ever had an order.
-        - `EVENT_IS_HEIR` means that the event is the target release of an allocation's `leftover`.
-        - `EVENT_STILL_OPEN` is the answer from the moment at which the event has its units, which is at the earliest 5 s before its start, until shortly after it was closed.
+        - `EVENT_HAS_CUSTOMERS`: the sale has had an admission, a waitlist entry or an allocation order.
+        - `EVENT_IS_HEIR`: the sale is the target of an allocation's `leftover`.
+        - `EVENT_STILL_OPEN`: applies from when the sale's units are allotted (at the earliest 5 s before its start) until shortly after it closes.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `EVENT_NOT_FOUND`; 409 `EVENT_HAS_CUSTOMERS`, `EVENT_IS_HEIR`, `EVENT_STILL_OPEN`.
       operationId: eventDelete
       parameters:
-      - in: path
+      - description: The sale ID.
+        in: path
         name: id
         required: true
         schema:
@@ -3421,7 +3582,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
-      summary: Delete a sale event that no customer took part in
+      summary: Delete a sale
       tags:
       - Event
       x-problem-codes:
@@ -3434,20 +3595,19 @@ paths:
       - ADMIN
     get:
       description: |-
-        `price` is null until it is known. `unpaid` counts the units of an open event that become available again unless they are paid for, and `now` is the server's time. `lotteryHash` is the hash of the secret of the lottery before the start.
+        `price` is null until it is known. A `SCHEDULED` sale with the `reason` `NOT_ENOUGH_STOCK` has only `available` units, and does not open until the `missing` units arrive. A `PAUSED` sale's `reason` is `OPERATOR` or `DRIFT`.
 
-        A `SCHEDULED` event has the `reason` `NOT_ENOUGH_STOCK` if it has only `available` units, and it does not open until the `missing` ones have come in. The `reason` of a `PAUSED` event is `OPERATOR` or `DRIFT`.
+        `items` lists each wine. The matching top-level fields describe the first wine, with two exceptions: `status` is the first of `PAUSED`, `OPEN`, `SOLD_OUT`, `SCHEDULED` and `CLOSED` that any item has, and `calledOff` is present only if all wines were cancelled.
 
-        `items` has each wine. The same fields on top are those of the first wine, with two exceptions: `status` is the first of `PAUSED`, `OPEN`, `SOLD_OUT`, `SCHEDULED` and `CLOSED` that an item has, and `calledOff` is present only if all wines were cancelled.
+        Ballots include `ballot`, in which large counts can be 5 s stale. A ballot is `OPEN` from `startsAt` to `endsAt`, and until then released bottles go to the next entries in the draw. `endsAt` is extended if the draw has not happened by then, and by any shop closure after the draw.
 
-        A ballot has `ballot`, whose large counts can be 5 s old, and whose `listReceipt` is the signed `listHash`. Its `status` is `OPEN` from `startsAt` to `endsAt`; until then, bottles that come back go to the next lots. `endsAt` moves if the draw has not happened by then, and by closed days after the draw.
-
-        **Roles:** none; the call needs no token.
+        **Roles:** none; no authentication is required.
 
         **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `EVENT_NOT_FOUND`.
       operationId: eventOne
       parameters:
-      - in: path
+      - description: The sale ID.
+        in: path
         name: id
         required: true
         schema:
@@ -3463,7 +3623,7 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
       security: []
-      summary: Get a sale event
+      summary: Retrieve a sale
       tags:
       - Event
       x-problem-codes:
@@ -3471,29 +3631,31 @@ paths:
       - 404 EVENT_NOT_FOUND
     patch:
       description: |-
-        Every field can change until 5 s before the start, or before the lottery opens if the event has a lottery window that is longer than the default. After that only `endsAt`, `paymentWindow` and `waysToPay` can change, and `quantity` can grow or fall. Added units go to the waitlist first, and removed ones go back to the stock. `null` empties `price`, `paymentWindow`, `arrivalsPerSecond`, `tiers`, `safeguards` and `waysToPay`. `ballot` is replaced as a whole.
+        All fields can be updated until 5 s before the start, or before the lottery opens if its window is longer than the default. After that, only `endsAt`, `paymentWindow`, `waysToPay` and `quantity` can change. Added units go to the waitlist first, and removed units return to stock. Send `null` to clear `price`, `paymentWindow`, `arrivalsPerSecond`, `tiers`, `safeguards` or `waysToPay`. `ballot` is replaced as a whole.
 
-        - `WRONG_STATUS` has `eventStatus`.
-        - `NOT_ENOUGH_STOCK` has the largest possible quantity as `available`. Raising `quantity` can also get 503 after 2 s; repeat the request then.
-        - `UNITS_PROMISED` has the lowest possible quantity as `promised`.
-        - `TERMS_PROMISED` names the field as `term`. From the first entry to a ballot on, and while customers of a release wait for its draw or on its waitlist, a change must not shorten `paymentWindow`, bring `endsAt` forward, take a payment method from any customer, or lower `quantity`.
+        - `WRONG_STATUS`: includes `eventStatus`.
+        - `NOT_ENOUGH_STOCK`: `available` is the maximum quantity. Increasing `quantity` can also time out with 503 after 2 s; retry the request.
+        - `UNITS_PROMISED`: `promised` is the minimum quantity.
+        - `TERMS_PROMISED`: `term` identifies the field. Once a ballot has an entry, or while customers await a release's draw or are on its waitlist, an update cannot shorten `paymentWindow`, bring `endsAt` forward, remove a payment method from any customer, or reduce `quantity`.
 
-        **Several wines.** The quantity, the price and the limits are those of the wine in `productId`, or else of the first one. `items` replaces all wines, which can be added, removed or reordered until the first of them has its allotment. One of several wines that is to get the rest of an allocation cannot leave or become the first (`EVENT_IS_HEIR`). An allocation's list has to be empty before another of its wines becomes the first. A change that one wine refuses changes none. But if several open wines ask for more units, those that get them keep them, even if the answer is `NOT_ENOUGH_STOCK`.
+        **Multiple wines.** Quantity, price and limits apply to `productId`, or to the first wine by default. `items` replaces all wines, which can be added, removed or reordered until one of them has its stock allotted. A wine that is to receive an allocation's leftovers cannot be removed or moved to first place (`EVENT_IS_HEIR`). An allocation's list must be empty before another wine becomes the first. If the update is rejected for one wine, none changes, with one exception: when several open wines request more units, successful increases are kept despite `NOT_ENOUGH_STOCK`.
 
-        **An allocation** cannot change its wine and price once it has its units, and `quantity` cannot fall below the sum of the shares and the units that staff have given by hand. Once it is open, `endsAt` can only be moved later. After `NOT_ENOUGH_STOCK`, its other fields have still been changed.
+        **Allocations** cannot change wine or price once their stock is reserved, and `quantity` must cover all shares and manual grants. After opening, `endsAt` can only move later. Other fields are still updated when the request fails with `NOT_ENOUGH_STOCK`.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `EVENT_NOT_FOUND`; 409 `EVENT_IS_HEIR`, `NOT_ENOUGH_STOCK`, `OVER_ALLOCATED`, `TERMS_PROMISED`, `UNITS_PROMISED`, `WRONG_STATUS`.
       operationId: eventChange
       parameters:
-      - in: path
+      - description: The sale ID.
+        in: path
         name: id
         required: true
         schema:
           type: string
           format: uuid
-      - in: query
+      - description: The product ID of a wine in the sale; defaults to the first wine.
+        in: query
         name: productId
         required: false
         schema:
@@ -3514,7 +3676,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Change a sale event
+      summary: Update a sale
       tags:
       - Event
       x-problem-codes:
@@ -3531,14 +3693,15 @@ paths:
   /api/events/{id}/admissions:
     get:
       description: |-
-        The answer is `WRONG_STATUS` until a release is closed, or until the result of a ballot is published. `docs/admission-log.md` describes the file. That of a ballot has an `ETag`.
+        Returns all admissions in order, as a tamper-evident hash chain. Fails with `WRONG_STATUS` until the release is closed or the ballot's result is published. Ballot responses include an `ETag`. See `docs/admission-log.md` for the format.
 
-        **Roles:** none; the call needs no token.
+        **Roles:** none; no authentication is required.
 
         **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `EVENT_NOT_FOUND`; 409 `WRONG_STATUS`.
       operationId: eventReportAdmissions
       parameters:
-      - in: path
+      - description: The sale ID.
+        in: path
         name: id
         required: true
         schema:
@@ -3555,7 +3718,7 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
       security: []
-      summary: Download the admission log of a release
+      summary: Download the admission log
       tags:
       - EventReport
       x-problem-codes:
@@ -3565,20 +3728,23 @@ paths:
   /api/events/{id}/allocations:
     get:
       description: |-
-        With several wines, each row also has `items`, and `productId` chooses the wine on top. The file repeats its columns for each further wine as `quantity2`, `taken2` and so on, and can be uploaded again. The answer is 503 while user-service is down.
+        For a multi-wine allocation, each row includes `items`, and `productId` selects the wine for the top-level fields. The CSV export repeats its columns for each additional wine (`quantity2`, `taken2` and so on), and can be imported again. Returns 503 if user-service is unavailable.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `EVENT_NOT_FOUND`.
       operationId: listDownload
       parameters:
-      - in: path
+      - description: The sale ID.
+        in: path
         name: id
         required: true
         schema:
           type: string
           format: uuid
-      - in: query
+      - description: The product ID of the wine for the top-level fields; defaults
+          to the first wine.
+        in: query
         name: productId
         required: false
         schema:
@@ -3592,10 +3758,10 @@ paths:
                 type: array
                 items:
                   $ref: "#/components/schemas/ListedShare"
-          description: The answer is a file instead if `Accept` is text/csv.
+          description: The response is a file instead if `Accept` is text/csv.
         default:
           $ref: "#/components/responses/Problem"
-      summary: Get the list of an allocation
+      summary: Retrieve an allocation list
       tags:
       - List
       x-problem-codes:
@@ -3604,24 +3770,27 @@ paths:
       - ADMIN
     put:
       description: |-
-        The list has at most 5,000 rows, and is stored as a whole or not at all. A customer with the quantity 0 can only make an allocation request. Customers whose quantity changes are told. Customers who are left out keep their orders, lose their request and cannot order more; those with an order get no mail. With several wines, each row has `quantities` in place of `quantity`, in the order of `items`. The numbers of a cancelled wine are ignored.
+        Saves up to 5,000 rows atomically. A customer with quantity 0 can only make an allocation request. Customers are notified if their quantity changes. Removed customers keep their orders, lose their request and cannot order more; those with an order get no email. For multiple wines, send `quantities` in the order of `items` instead of `quantity`. Quantities for a cancelled wine are ignored.
 
-        The answer is 400 with the `row` of each error if an address is not the confirmed address of a member or is repeated, or if a quantity is less than the customer has already taken. `OVER_ALLOCATED` has `available` and `productId`. The answer is `WRONG_STATUS` after the end, and 503 while user-service is down.
+        Returns 400 with the `row` of each error if an email address is duplicated or is not a customer's confirmed address, or if a quantity is below what the customer has already ordered. `OVER_ALLOCATED` includes `available` and `productId`. Fails with `WRONG_STATUS` after the allocation ends. Returns 503 if user-service is unavailable.
 
-        Send a long list as a file, because as JSON it may exceed 256 KB. A file has one row for each customer, and the fields `email`, `quantity`, `quantity2` and so on. Every wine needs a column, and an empty cell means 0. Unless the columns are chosen, the address is in the column that contains `@`, and the quantity in the column headed `quantity`, `bottles` or `수량`, or by the title of a wine that has its units. If the file has no titles, and only then, the quantity is taken from its only column of whole numbers, and the numbers of several wines follow the address in the order of `items`. A row may also have an address and a quantity in one cell, with a blank between them.
+        **File upload.** Send long lists as a file, because JSON may exceed the 256 KB limit. Use one row per customer, with the fields `email`, `quantity`, `quantity2` and so on. Every wine needs a column, and an empty cell means 0.
+
+        Without a column mapping, the email column is the one containing `@`. The quantity column is headed `quantity`, `bottles`, `수량`, or the title of a wine whose stock is reserved. Only in a file without headings, the quantity comes from the sole integer column, and quantities for multiple wines follow the email address in the order of `items`. One cell can also hold an address and a quantity separated by a space.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `EVENT_NOT_FOUND`; 409 `OVER_ALLOCATED`, `WRONG_STATUS`.
       operationId: listReplace
       parameters:
-      - in: path
+      - description: The sale ID.
+        in: path
         name: id
         required: true
         schema:
           type: string
           format: uuid
-      - description: "The row with the titles, from 1; 0 if the file has none"
+      - description: "The header row number, starting at 1; 0 if there is none."
         in: query
         name: titleRow
         required: false
@@ -3630,7 +3799,7 @@ paths:
           - integer
           - "null"
           format: int32
-      - description: "Each field with the number of its column, from 1, as in `name:2,price:5`"
+      - description: "Maps fields to column numbers, starting at 1: `name:2,price:5`."
         in: query
         name: columns
         required: false
@@ -3665,7 +3834,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Replace the list of an allocation
+      summary: Replace an allocation list
       tags:
       - List
       x-problem-codes:
@@ -3678,20 +3847,21 @@ paths:
   /api/events/{id}/allocations/columns:
     post:
       description: |-
-        The call changes nothing, and answers how the file would be read.
+        Returns the column mapping for a file without importing it.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `EVENT_NOT_FOUND`.
       operationId: listColumns
       parameters:
-      - in: path
+      - description: The sale ID.
+        in: path
         name: id
         required: true
         schema:
           type: string
           format: uuid
-      - description: "The row with the titles, from 1; 0 if the file has none"
+      - description: "The header row number, starting at 1; 0 if there is none."
         in: query
         name: titleRow
         required: false
@@ -3700,7 +3870,7 @@ paths:
           - integer
           - "null"
           format: int32
-      - description: "Each field with the number of its column, from 1, as in `name:2,price:5`"
+      - description: "Maps fields to column numbers, starting at 1: `name:2,price:5`."
         in: query
         name: columns
         required: false
@@ -3728,7 +3898,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Show the columns of a file for an allocation
+      summary: Preview an allocation file's columns
       tags:
       - List
       x-problem-codes:
@@ -3739,26 +3909,28 @@ paths:
   /api/events/{id}/allocations/grants:
     post:
       description: |-
-        The call places an order from the units that belong to no share and no order. The answer is `ADULT_CHECK_REQUIRED` if the customer has not passed the age check. With several wines, the call is about the one in `productId`, or else about the first.
+        Places an order from the units not assigned to any share or order. Fails with `ADULT_CHECK_REQUIRED` if the customer has not passed age verification.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `CONFLICT_OF_INTEREST`; 404 `EVENT_NOT_FOUND`; 409 `OVER_ALLOCATED`, `REQUEST_IN_PROGRESS`, `SHOP_CLOSED`, `WRONG_STATUS`; 422 `IDEMPOTENCY_KEY_REUSED`; 503 `SELLING_STOPPED`.
       operationId: listGive
       parameters:
-      - in: path
+      - description: The sale ID.
+        in: path
         name: id
         required: true
         schema:
           type: string
           format: uuid
-      - in: query
+      - description: The product ID of a wine in the sale; defaults to the first wine.
+        in: query
         name: productId
         required: false
         schema:
           type: string
           format: uuid
-      - description: A repeated request with the same key has no second effect.
+      - description: A unique key that makes the request safe to retry.
         in: header
         name: Idempotency-Key
         schema:
@@ -3780,7 +3952,7 @@ paths:
           description: Created
         default:
           $ref: "#/components/responses/Problem"
-      summary: Give a customer bottles of an allocation
+      summary: Grant allocation units to a customer
       tags:
       - List
       x-problem-codes:
@@ -3798,26 +3970,30 @@ paths:
   /api/events/{id}/allocations/log:
     get:
       description: |-
-        The newest entry comes first. With several wines, the call is about the one in `productId`, or else about the first.
+        Returns the log for one wine in the allocation, newest first.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `EVENT_NOT_FOUND`.
       operationId: listLog
       parameters:
-      - in: path
+      - description: The sale ID.
+        in: path
         name: id
         required: true
         schema:
           type: string
           format: uuid
-      - in: query
+      - description: The product ID of a wine in the sale; defaults to the first wine.
+        in: query
         name: productId
         required: false
         schema:
           type: string
           format: uuid
-      - in: query
+      - description: "The zero-based page number, counted from `after` if given; defaults\
+          \ to 0."
+        in: query
         name: page
         required: false
         schema:
@@ -3825,7 +4001,8 @@ paths:
           format: int32
           maximum: 100000
           minimum: 0
-      - in: query
+      - description: "The page size, at most 100; defaults to 20."
+        in: query
         name: size
         required: false
         schema:
@@ -3833,7 +4010,9 @@ paths:
           format: int32
           maximum: 100
           minimum: 1
-      - in: query
+      - description: "The pagination cursor: the ID of the item after which the page\
+          \ starts."
+        in: query
         name: after
         required: false
         schema:
@@ -3850,7 +4029,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: List what has happened in an allocation
+      summary: List an allocation's activity
       tags:
       - List
       x-problem-codes:
@@ -3860,20 +4039,21 @@ paths:
   /api/events/{id}/allocations/preview:
     post:
       description: |-
-        The body is a file, as in `PUT /api/events/{id}/allocations`. Each row of the answer has its customer or its `fault`, and with several wines also `quantities`.
+        Takes the same file as `PUT /api/events/{id}/allocations`, and returns each row's customer or `fault`, plus `quantities` for multiple wines. The list is not saved, but the column mapping is remembered.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `EVENT_NOT_FOUND`.
       operationId: listPreview
       parameters:
-      - in: path
+      - description: The sale ID.
+        in: path
         name: id
         required: true
         schema:
           type: string
           format: uuid
-      - description: "The row with the titles, from 1; 0 if the file has none"
+      - description: "The header row number, starting at 1; 0 if there is none."
         in: query
         name: titleRow
         required: false
@@ -3882,7 +4062,7 @@ paths:
           - integer
           - "null"
           format: int32
-      - description: "Each field with the number of its column, from 1, as in `name:2,price:5`"
+      - description: "Maps fields to column numbers, starting at 1: `name:2,price:5`."
         in: query
         name: columns
         required: false
@@ -3910,7 +4090,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Check a list for an allocation without saving it
+      summary: Validate an allocation list
       tags:
       - List
       x-problem-codes:
@@ -3921,26 +4101,29 @@ paths:
   /api/events/{id}/allocations/suggestion:
     get:
       description: |-
-        The units are shared in proportion to what each customer has paid in the last `months` (24 by default), less refunds and chargebacks, by the Sainte-Laguë method. `perCustomer` is 6 by default. With several wines, each row also has `quantities`, and `productId` chooses the wine on top.
+        Distributes the units in proportion to each customer's recent spending, net of refunds and chargebacks, using the Sainte-Laguë method. Nothing is saved. For multiple wines, each row includes `quantities`, and `productId` selects the wine for the top-level fields.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `EVENT_NOT_FOUND`.
       operationId: listSuggest
       parameters:
-      - in: path
+      - description: The sale ID.
+        in: path
         name: id
         required: true
         schema:
           type: string
           format: uuid
-      - in: query
+      - description: The product ID of a wine in the sale; defaults to the first wine.
+        in: query
         name: productId
         required: false
         schema:
           type: string
           format: uuid
-      - in: query
+      - description: "The purchase history to consider, in months."
+        in: query
         name: months
         required: false
         schema:
@@ -3949,7 +4132,8 @@ paths:
           default: 24
           maximum: 120
           minimum: 1
-      - in: query
+      - description: The maximum units of each wine per customer.
+        in: query
         name: perCustomer
         required: false
         schema:
@@ -3967,7 +4151,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Suggest a list from what customers have bought
+      summary: Suggest an allocation list
       tags:
       - List
       x-problem-codes:
@@ -3977,20 +4161,22 @@ paths:
   /api/events/{id}/audit:
     get:
       description: |-
-        The answer has the same counts from both, and their `drift`. With several wines, the call is about the one in `productId`, or else about the first.
+        Returns one wine's unit counts from Redis and from the database, and the `drift` between them.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `EVENT_NOT_FOUND`; 409 `WRONG_STATUS`.
       operationId: eventReportAudit
       parameters:
-      - in: path
+      - description: The sale ID.
+        in: path
         name: id
         required: true
         schema:
           type: string
           format: uuid
-      - in: query
+      - description: The product ID of a wine in the sale; defaults to the first wine.
+        in: query
         name: productId
         required: false
         schema:
@@ -4005,7 +4191,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Compare a release in Redis and in the database
+      summary: Audit a release's stock
       tags:
       - EventReport
       x-problem-codes:
@@ -4016,20 +4202,22 @@ paths:
   /api/events/{id}/cancellation:
     get:
       description: |-
-        The answer is that of the `POST`, or `EVENT_NOT_FOUND` if the event was not cancelled.
+        Returns the cancellation's progress, or `EVENT_NOT_FOUND` if the sale was not cancelled.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `EVENT_NOT_FOUND`.
       operationId: callOffProgress
       parameters:
-      - in: path
+      - description: The sale ID.
+        in: path
         name: id
         required: true
         schema:
           type: string
           format: uuid
-      - in: query
+      - description: "The product ID, for the cancellation of one wine."
+        in: query
         name: productId
         required: false
         schema:
@@ -4044,7 +4232,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Get the progress of cancelling a sale event
+      summary: Retrieve a sale cancellation
       tags:
       - CallOff
       x-problem-codes:
@@ -4053,22 +4241,24 @@ paths:
       - ADMIN
     post:
       description: |-
-        The call works in any status, and can be repeated. The event is closed, and its orders are cancelled and refunded. Orders that were already shipped or collected are not cancelled, and are listed in `sent`. All customers who were admitted, are on the waitlist, or have a lot or an offer get one mail with the `message`, which the event shows as `calledOff`. An allocation grants no requests, and all its units go on sale, whatever its `leftover` was.
+        Closes the sale, then cancels and refunds its orders asynchronously. The request is idempotent and allowed in any status. Shipped and collected orders are not cancelled, and are listed in `sent`. Each customer with an admission, waitlist place, draw entry or offer gets one email with `message`, which the sale exposes as `calledOff`. A cancelled allocation grants no requests, and all its units go on general sale regardless of `leftover`.
 
-        With `productId`, only that wine is cancelled. Its lines leave the orders and are refunded, and its customers get a mail. The other lines stay, unless an unpaid rest would cost too little to be paid. `cancelled` counts the orders that have lost the wine. A release ends when its last open wine is cancelled.
+        With `productId`, only that wine is cancelled: its lines are removed and refunded, and its customers are emailed. Other lines remain, unless an unpaid order's total would be too small to charge. `cancelled` then counts the orders that lost the wine. A release ends when its last open wine is cancelled.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `EVENT_NOT_FOUND`; 409 `WRONG_STATUS`.
       operationId: callOffCallOff
       parameters:
-      - in: path
+      - description: The sale ID.
+        in: path
         name: id
         required: true
         schema:
           type: string
           format: uuid
-      - in: query
+      - description: "The product ID, to cancel only one wine."
+        in: query
         name: productId
         required: false
         schema:
@@ -4089,7 +4279,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: "Cancel a sale event, and refund its orders"
+      summary: Cancel a sale
       tags:
       - CallOff
       x-problem-codes:
@@ -4101,16 +4291,17 @@ paths:
   /api/events/{id}/close:
     post:
       description: |-
-        The call also succeeds if nothing changes. For an allocation, it ends the time in which customers can order their shares.
+        Closes the sale, or ends an allocation's ordering period. The request is idempotent.
 
-        The answer is `TERMS_PROMISED` while lots wait: those of a release with a longer `lotteryWindow` than the default, or those of a drawn ballot that wait for units that may come back. Before its draw, a ballot with entrants gets `WRONG_STATUS`. Cancel such an event instead, which tells its entrants.
+        Fails with `TERMS_PROMISED` while draw entries are waiting, either in a release with an extended `lotteryWindow` or for released units in a drawn ballot. Before its draw, a ballot with entrants fails with `WRONG_STATUS`. Cancel such a sale instead, which notifies its entrants.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `EVENT_NOT_FOUND`; 409 `TERMS_PROMISED`, `WRONG_STATUS`.
       operationId: eventClose
       parameters:
-      - in: path
+      - description: The sale ID.
+        in: path
         name: id
         required: true
         schema:
@@ -4125,7 +4316,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Close a sale event
+      summary: Close a sale
       tags:
       - Event
       x-problem-codes:
@@ -4138,20 +4329,22 @@ paths:
   /api/events/{id}/entries:
     get:
       description: |-
-        The newest answer comes first, and a repeated refusal is listed once. The entries are kept for 30 days after the event.
+        Returns entry outcomes, newest first. Repeated rejections are listed once. Entries are retained for 30 days after the sale.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `EVENT_NOT_FOUND`.
       operationId: eventReportEntries
       parameters:
-      - in: path
+      - description: The sale ID.
+        in: path
         name: id
         required: true
         schema:
           type: string
           format: uuid
-      - in: query
+      - description: The entry outcome to filter by.
+        in: query
         name: outcome
         required: false
         schema:
@@ -4164,7 +4357,9 @@ paths:
           - INELIGIBLE
           - EVENT_NOT_OPEN
           - EVENT_CLOSED
-      - in: query
+      - description: "The zero-based page number, counted from `after` if given; defaults\
+          \ to 0."
+        in: query
         name: page
         required: false
         schema:
@@ -4172,7 +4367,8 @@ paths:
           format: int32
           maximum: 100000
           minimum: 0
-      - in: query
+      - description: "The page size, at most 100; defaults to 20."
+        in: query
         name: size
         required: false
         schema:
@@ -4180,7 +4376,9 @@ paths:
           format: int32
           maximum: 100
           minimum: 1
-      - in: query
+      - description: "The pagination cursor: the ID of the item after which the page\
+          \ starts."
+        in: query
         name: after
         required: false
         schema:
@@ -4197,7 +4395,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: List what the customers of a release were told
+      summary: List a release's entries
       tags:
       - EventReport
       x-problem-codes:
@@ -4206,49 +4404,51 @@ paths:
       - ADMIN
     post:
       description: |-
-        An entry to a release gets one of these outcomes:
+        Entering a release has one of these outcomes:
 
-        - 201 `ADMITTED`, with `Location`: the customer has the order `orderId`. `number` is the place among the admitted customers, counted from 1. If the order ends unpaid, its customer may enter again.
-        - 202 `WAITING`: the customer is on the waitlist at `position`. Each returned unit goes to the first customer on it, who gets a mail and has the `paymentWindow` to pay.
-        - 202 `QUEUED`, with `Retry-After`: the customer is in the waiting room. Repeat the request after `retryAfter` seconds, with the `ticket` in the header `Queue-Ticket`.
-        - 202 `IN_LOTTERY`, only with a `lotteryWindow` of more than a second: repeat the request at `drawAt`, with the same `Idempotency-Key`, to get its result. A lot that loses gets `WAITING`, also if the event has no `waitingLine`. It gets `SOLD_OUT` if it asks for more than can come back, and `IN_LOTTERY` again if the next tier's lottery is already open.
+        - 201 `ADMITTED`, with `Location`: order `orderId` was placed, and `number` is the admission number, starting at 1. If the order ends unpaid, the customer can enter again.
+        - 202 `WAITING`: the customer is on the waitlist at `position`. Each released unit goes to the first customer in line, who is emailed and must pay within `paymentWindow`.
+        - 202 `QUEUED`, with `Retry-After`: the customer is in the waiting room. Retry after `retryAfter` seconds, with `ticket` in the `Queue-Ticket` header.
+        - 202 `IN_LOTTERY`, only if `lotteryWindow` exceeds one second: retry at `drawAt` with the same `Idempotency-Key` for the result. A losing entry gets `WAITING`, even without `waitingLine`. It gets `SOLD_OUT` if it requests more than can become available, or `IN_LOTTERY` if the next tier's lottery is already open.
 
-        With `acceptsFewer: true`, the customer gets the units that are free at their turn if these are fewer than `quantity`, also in a lottery or from the waitlist. Otherwise they get all or none. A request with the same `Idempotency-Key` gets the same place until the event ends.
+        Entries are all-or-nothing by default. With `acceptsFewer: true`, the customer gets whatever is available at their turn, including in a lottery or on the waitlist. A retry with the same `Idempotency-Key` keeps its place until the sale ends.
 
-        - `INVALID_REQUEST` is also the answer for more units than `perCustomer`, and for a body of several kilobytes.
-        - `INVALID_TICKET` means that the ticket is forged, belongs to another customer or is used up.
-        - `INELIGIBLE` means that this customer can never enter this event.
-        - `CONFLICT_OF_INTEREST` is the answer for a member of staff who has decided about the event.
-        - `EVENT_NOT_OPEN` is the answer before the `startsAt` that applies to this customer, which the problem includes, and while the event is paused.
-        - `ALREADY_ENTERED` has the `orderId` of the customer's unpaid order, or of the last paid one if another entry would exceed `perCustomer`.
-        - `IDEMPOTENCY_KEY_REUSED` means that the key was used with another `quantity` or `acceptsFewer`.
-        - `SERVICE_UNAVAILABLE` means that Redis is down, or that an earlier request of this customer is in progress.
+        - `INVALID_REQUEST`: also returned if the quantity exceeds `perCustomer`, or the body is several kilobytes long.
+        - `INVALID_TICKET`: the ticket is forged, used up or issued to another customer.
+        - `INELIGIBLE`: the customer can never enter this sale.
+        - `CONFLICT_OF_INTEREST`: the caller is a staff member who made decisions about the sale.
+        - `EVENT_NOT_OPEN`: the sale is paused, or has not reached this customer's `startsAt`, which the error includes.
+        - `ALREADY_ENTERED`: includes the `orderId` of the customer's unpaid order, or of the last paid order if another entry would exceed `perCustomer`.
+        - `IDEMPOTENCY_KEY_REUSED`: the key was used with a different `quantity` or `acceptsFewer`.
+        - `SERVICE_UNAVAILABLE`: Redis is unavailable, or the customer's previous request is still in progress.
 
-        **Several wines.** The entry takes `items` in place of `quantity`, which is for the first wine, and gives one admission and one order. Without `acceptsFewer`, the customer gets all wines in full or `SOLD_OUT`, and only an entry for one wine can join a waitlist. With it, the customer gets what is left of each wine, and joins the waitlist of each wine of which nothing is left; a request that repeats the key of an admission and adds a wine then gets that admission again. A wine that is cancelled or still lacks its units counts as sold out, and has no waitlist. Each place that a waitlist serves is an order of its own. In the `items` of the answer, `quantity` is what was admitted or what a lot asks for, and 0 for a wine that only has a `position`. The `position` on top is the best one.
+        **Multiple wines.** Send `items` instead of `quantity`, which refers to the first wine. The entry produces one admission and one order. Without `acceptsFewer`, the customer gets every wine in full or `SOLD_OUT`, and only single-wine entries can join a waitlist. With it, the customer gets what remains of each wine and joins the waitlist for each sold-out wine; reusing an admission's key with an added wine then returns the original admission. A wine that is cancelled or awaiting stock counts as sold out and has no waitlist. Each filled waitlist place becomes a separate order. The top-level `position` in the response is the best position across `items`.
 
-        `BELOW_MINIMUM` has the `minimumBottles` that this customer has to order now: those of the event, or all that the customer has bought and could still get if that is less. The bottles in other customers' unpaid orders could come back, so they do not lower it. Only the bottles that the entry would get at once count towards it. A lot is checked when it is taken, and a place on a waitlist has no minimum.
+        **Minimum order.** `BELOW_MINIMUM` includes the `minimumBottles` that currently applies to the customer: the sale's minimum or, if lower, all that the customer has bought and could still get. Other customers' unpaid orders do not lower it, because their bottles may be released. Only bottles that the entry would get immediately count towards it. Draw entries are checked on submission, and waitlist places have no minimum.
 
-        **A ballot** answers 202 `IN_LOTTERY`. The entry replaces the customer's earlier one, and its receipt is mailed unless nothing has changed. The answer is `EVENT_NOT_OPEN` also for a wine that lacks its bottles, and `EVENT_CLOSED` after `entriesUntil` and for a wine that was cancelled.
+        **Ballots** return 202 `IN_LOTTERY`. The entry replaces the customer's previous one, and a receipt is emailed unless nothing changed. `EVENT_NOT_OPEN` also applies to a wine awaiting stock. `EVENT_CLOSED` applies after `entriesUntil` and to a cancelled wine.
 
-        **An allocation** answers 201 `ADMITTED` with one order for all requested units, or for none; `acceptsFewer` has no effect. The customer can take units again that an order has given back. The answer is 400 for a wine that is not on offer or for more units than are left of the share, `INELIGIBLE` without a share, and `ALREADY_ENTERED` while an order is unpaid or when the whole share is taken. `minimumBottles` is at most the sum of the customer's shares, and applies to each order, also to a second one.
+        **Allocations** return 201 `ADMITTED` with one order for all requested units, or fail; `acceptsFewer` is ignored. Units released by an earlier order can be ordered again. The request fails with 400 if a wine is not on offer or the quantity exceeds the remaining share, `INELIGIBLE` without a share, and `ALREADY_ENTERED` if an order is unpaid or the share is used up. `minimumBottles` is capped at the sum of the customer's shares, and applies to every order.
 
         **Roles:** `CUSTOMER`.
 
         **Problem codes:** 400 `INVALID_TICKET`; 403 `ADULT_CHECK_REQUIRED`, `CONFLICT_OF_INTEREST`, `EMAIL_NOT_CONFIRMED`, `INELIGIBLE`; 404 `EVENT_NOT_FOUND`; 409 `ALREADY_ENTERED`, `BELOW_MINIMUM`, `EVENT_CLOSED`, `EVENT_NOT_OPEN`, `REQUEST_IN_PROGRESS`, `SHOP_CLOSED`, `SHOP_NOT_OPEN`, `SOLD_OUT`, `WRONG_STATUS`; 422 `IDEMPOTENCY_KEY_REUSED`; 503 `SELLING_STOPPED`.
       operationId: entryEnter
       parameters:
-      - in: path
+      - description: The sale ID.
+        in: path
         name: id
         required: true
         schema:
           type: string
           format: uuid
-      - in: header
+      - description: The waiting room ticket from a previous `QUEUED` response.
+        in: header
         name: Queue-Ticket
         required: false
         schema:
           type: string
-      - description: A repeated request with the same key has no second effect.
+      - description: A unique key that makes the request safe to retry.
         in: header
         name: Idempotency-Key
         schema:
@@ -4286,7 +4486,7 @@ paths:
           description: "WAITING, QUEUED or IN_LOTTERY"
         default:
           $ref: "#/components/responses/Problem"
-      summary: Enter a sale event
+      summary: Enter a sale
       tags:
       - Entry
       x-problem-codes:
@@ -4312,20 +4512,22 @@ paths:
   /api/events/{id}/entries/me:
     delete:
       description: |-
-        With `productId`, the call concerns only that wine. The entry to a ballot can be withdrawn until `entriesUntil`, and a mail confirms that. In an allocation the call declines the offer: the customer then gets no reminder, but keeps the share until the end.
+        Leaves the sale's waitlist, waiting room or lottery. A ballot entry can be withdrawn until `entriesUntil`, and the withdrawal is confirmed by email. For an allocation, this declines the offer: the customer gets no reminder, but keeps the share until the allocation ends.
 
         **Roles:** `CUSTOMER`.
 
         **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `INELIGIBLE`; 404 `EVENT_NOT_FOUND`, `NOT_IN_QUEUE`; 409 `EVENT_CLOSED`, `EVENT_NOT_OPEN`.
       operationId: entryLeave
       parameters:
-      - in: path
+      - description: The sale ID.
+        in: path
         name: id
         required: true
         schema:
           type: string
           format: uuid
-      - in: query
+      - description: "The product ID, to withdraw from only one wine."
+        in: query
         name: productId
         required: false
         schema:
@@ -4336,7 +4538,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
-      summary: "Leave the waitlist, the waiting room or the lottery of a sale event"
+      summary: Withdraw your entry
       tags:
       - Entry
       x-problem-codes:
@@ -4350,22 +4552,24 @@ paths:
       - CUSTOMER
     get:
       description: |-
-        Without an entry, the answer is `ENTRY_NOT_FOUND`, or 204 with `optional=true`. In a release of several wines it shows the latest unpaid order, or else the latest paid one, and changes of a position are not pushed. In an allocation it shows the customer's last order that has not ended.
+        Fails with `ENTRY_NOT_FOUND` if the caller has no entry, unless `optional=true`. For a multi-wine release, returns the latest unpaid order, or otherwise the latest paid one; position changes are not pushed. For an allocation, returns the latest order that has not ended.
 
-        After the draw of a ballot, the outcome is `ADMITTED` with the newest `orderId`, or `WAITING` without a win so far. Each item then has its `place`, and in `won` the units with which its `orderId` was placed. `lost` counts further units of its published win that the shop no longer has. `excluded` is true while staff have excluded the entry, and `exclusionReason` has their words until the ballot has ended.
+        After a ballot's draw, the outcome is `ADMITTED` with the latest `orderId`, or `WAITING` if the entry has not won yet. Each item then includes its `place`, the units originally ordered (`won`), and any published winnings that the shop can no longer supply (`lost`). An excluded entry has `excluded: true`, and an `exclusionReason` until the ballot ends.
 
         **Roles:** `CUSTOMER`.
 
         **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `ENTRY_NOT_FOUND`, `EVENT_NOT_FOUND`.
       operationId: entryMine
       parameters:
-      - in: path
+      - description: The sale ID.
+        in: path
         name: id
         required: true
         schema:
           type: string
           format: uuid
-      - in: query
+      - description: True to return 204 instead of 404 if there is no entry.
+        in: query
         name: optional
         required: false
         schema:
@@ -4382,7 +4586,7 @@ paths:
           description: "No entry, if it is optional"
         default:
           $ref: "#/components/responses/Problem"
-      summary: Get the customer's entry in a sale event
+      summary: Retrieve your entry
       tags:
       - Entry
       x-problem-codes:
@@ -4394,20 +4598,22 @@ paths:
   /api/events/{id}/exclusions/{customerId}:
     delete:
       description: |-
-        The customer is told. The answer is `WRONG_STATUS` from `listClosesAt` on.
+        Removes the exclusion and notifies the customer. Fails with `WRONG_STATUS` from `listClosesAt`.
 
         **Roles:** `SUPPORT`, `ADMIN`.
 
         **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `ENTRY_NOT_FOUND`, `EVENT_NOT_FOUND`; 409 `WRONG_STATUS`.
       operationId: eventReadmit
       parameters:
-      - in: path
+      - description: The sale ID.
+        in: path
         name: id
         required: true
         schema:
           type: string
           format: uuid
-      - in: path
+      - description: The entrant's customer ID.
+        in: path
         name: customerId
         required: true
         schema:
@@ -4418,7 +4624,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
-      summary: Take the exclusion of an entry back
+      summary: Restore an excluded ballot entry
       tags:
       - Event
       x-problem-codes:
@@ -4431,20 +4637,22 @@ paths:
       - ADMIN
     put:
       description: |-
-        The `reason` is mailed to the customer. An exclusion stays if the customer withdraws and enters again. The answer is `WRONG_STATUS` from `exclusionsUntil` on. That is halfway between `entriesUntil` and `listClosesAt`, and at least an hour before `listClosesAt`, so that the customer can object.
+        Emails `reason` to the customer. The exclusion persists if the customer withdraws and enters again. Fails with `WRONG_STATUS` from `exclusionsUntil`, which is halfway between `entriesUntil` and `listClosesAt`, and at least an hour before `listClosesAt` so that the customer can appeal.
 
         **Roles:** `SUPPORT`, `ADMIN`.
 
         **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `ENTRY_NOT_FOUND`, `EVENT_NOT_FOUND`; 409 `WRONG_STATUS`.
       operationId: eventExclude
       parameters:
-      - in: path
+      - description: The sale ID.
+        in: path
         name: id
         required: true
         schema:
           type: string
           format: uuid
-      - in: path
+      - description: The entrant's customer ID.
+        in: path
         name: customerId
         required: true
         schema:
@@ -4460,7 +4668,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
-      summary: Exclude an entry from a ballot
+      summary: Exclude a ballot entry
       tags:
       - Event
       x-problem-codes:
@@ -4474,26 +4682,30 @@ paths:
   /api/events/{id}/holders:
     get:
       description: |-
-        They are ordered by `number`. With several wines, the call is about the one in `productId`, or else about the first.
+        Returns the customers with reserved, unpaid units of one wine, sorted by admission `number`.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `EVENT_NOT_FOUND`.
       operationId: eventReportHolders
       parameters:
-      - in: path
+      - description: The sale ID.
+        in: path
         name: id
         required: true
         schema:
           type: string
           format: uuid
-      - in: query
+      - description: The product ID of a wine in the sale; defaults to the first wine.
+        in: query
         name: productId
         required: false
         schema:
           type: string
           format: uuid
-      - in: query
+      - description: "The zero-based page number, counted from `after` if given; defaults\
+          \ to 0."
+        in: query
         name: page
         required: false
         schema:
@@ -4501,7 +4713,8 @@ paths:
           format: int32
           maximum: 100000
           minimum: 0
-      - in: query
+      - description: "The page size, at most 100; defaults to 20."
+        in: query
         name: size
         required: false
         schema:
@@ -4509,7 +4722,9 @@ paths:
           format: int32
           maximum: 100
           minimum: 1
-      - in: query
+      - description: "The pagination cursor: the ID of the item after which the page\
+          \ starts."
+        in: query
         name: after
         required: false
         schema:
@@ -4526,7 +4741,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: List the customers whose bottles are set aside and not paid for
+      summary: List a release's unpaid reservations
       tags:
       - EventReport
       x-problem-codes:
@@ -4536,14 +4751,15 @@ paths:
   /api/events/{id}/lots:
     get:
       description: |-
-        The answer is `WRONG_STATUS` until a release is closed, or until the list of a ballot is published. `docs/admission-log.md` describes the file. That of a ballot has an `ETag`.
+        Returns all lots (draw entries) in draw order, as a hash chain. Fails with `WRONG_STATUS` until the release is closed or the ballot's entry list is published. Ballot responses include an `ETag`. See `docs/admission-log.md` for the format.
 
-        **Roles:** none; the call needs no token.
+        **Roles:** none; no authentication is required.
 
         **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `EVENT_NOT_FOUND`; 409 `WRONG_STATUS`.
       operationId: eventReportLots
       parameters:
-      - in: path
+      - description: The sale ID.
+        in: path
         name: id
         required: true
         schema:
@@ -4560,7 +4776,7 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
       security: []
-      summary: Download the log of the lots of a release
+      summary: Download the draw entry log
       tags:
       - EventReport
       x-problem-codes:
@@ -4570,14 +4786,15 @@ paths:
   /api/events/{id}/lots/me:
     get:
       description: |-
-        This is the receipt of the customer's last lot, also after the draw. `docs/admission-log.md` describes it.
+        Returns the signed receipt for the caller's latest draw entry, even after the draw. See `docs/admission-log.md` for the format.
 
         **Roles:** `CUSTOMER`.
 
         **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `ENTRY_NOT_FOUND`, `EVENT_NOT_FOUND`.
       operationId: eventReportLotReceipt
       parameters:
-      - in: path
+      - description: The sale ID.
+        in: path
         name: id
         required: true
         schema:
@@ -4592,7 +4809,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Get the signed receipt of the customer's lot
+      summary: Retrieve your draw receipt
       tags:
       - EventReport
       x-problem-codes:
@@ -4604,14 +4821,18 @@ paths:
   /api/events/{id}/open:
     post:
       description: |-
-        The call also succeeds if the event is already open. An allocation sends its offers. `NOT_ENOUGH_STOCK` has `available`, and is the answer only if no wine could open. `WRONG_STATUS` has `eventStatus`, and is also the answer while a lottery with a longer window than the default is open. The answer is 503 if product-service has not answered within 8 s; the event then opens when its answer arrives.
+        Opens the sale immediately; an allocation sends its offers. The request is idempotent. Returns 503 if product-service does not respond within 8 s; the sale then opens when it does.
+
+        - `NOT_ENOUGH_STOCK` (with `available`): none of the wines could open.
+        - `WRONG_STATUS` (with `eventStatus`): also returned while a lottery with an extended window is open.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `EVENT_NOT_FOUND`; 409 `NOT_ENOUGH_STOCK`, `WRONG_STATUS`.
       operationId: eventOpen
       parameters:
-      - in: path
+      - description: The sale ID.
+        in: path
         name: id
         required: true
         schema:
@@ -4626,7 +4847,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Open a sale event now
+      summary: Open a sale
       tags:
       - Event
       x-problem-codes:
@@ -4639,14 +4860,15 @@ paths:
   /api/events/{id}/outcomes:
     get:
       description: |-
-        The answer is `WRONG_STATUS` until the result is published, and if version 1.0.0 has closed the list. Another kind of event is not found. `docs/admission-log.md` describes the file. That of a ballot has an `ETag`.
+        Accounts for every bottle in the ballot. The log grows as orders change, and the response includes an `ETag`. Fails with `WRONG_STATUS` until the result is published, or if version 1.0.0 closed the entry list. Returns 404 for other sale types. See `docs/admission-log.md` for the format.
 
-        **Roles:** none; the call needs no token.
+        **Roles:** none; no authentication is required.
 
         **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `EVENT_NOT_FOUND`; 409 `WRONG_STATUS`.
       operationId: eventReportOutcomes
       parameters:
-      - in: path
+      - description: The sale ID.
+        in: path
         name: id
         required: true
         schema:
@@ -4663,7 +4885,7 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
       security: []
-      summary: Download what became of each bottle of a ballot
+      summary: Download a ballot's outcome log
       tags:
       - EventReport
       x-problem-codes:
@@ -4673,14 +4895,15 @@ paths:
   /api/events/{id}/pause:
     post:
       description: |-
-        Only an open release can be paused. The call also succeeds if nothing changes.
+        Suspends admissions to an open release. The request is idempotent.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `EVENT_NOT_FOUND`; 409 `WRONG_STATUS`.
       operationId: eventPause
       parameters:
-      - in: path
+      - description: The sale ID.
+        in: path
         name: id
         required: true
         schema:
@@ -4707,20 +4930,23 @@ paths:
   /api/events/{id}/related-entries:
     get:
       description: |-
-        These are the entries that share a `MAILBOX`, or whose customers' orders share a `PHONE`, `ADDRESS` or `CARD`, and all excluded entries. The largest `group` comes first, and may continue on the next page. Each call compares all entries, so do not poll it. The answer is 404 if the event is no ballot, and 503 while user-service is down.
+        Returns entries that share a `MAILBOX`, entries whose customers' orders share a `PHONE`, `ADDRESS` or `CARD`, and all excluded entries. Groups are sorted largest first and can span pages. Each request compares all entries, so do not poll this endpoint. Returns 404 if the sale is not a ballot, and 503 if user-service is unavailable.
 
         **Roles:** `SUPPORT`, `ADMIN`.
 
         **Problem codes:** 404 `EVENT_NOT_FOUND`.
       operationId: relatedEntryList
       parameters:
-      - in: path
+      - description: The sale ID.
+        in: path
         name: id
         required: true
         schema:
           type: string
           format: uuid
-      - in: query
+      - description: "The zero-based page number, counted from `after` if given; defaults\
+          \ to 0."
+        in: query
         name: page
         required: false
         schema:
@@ -4728,7 +4954,8 @@ paths:
           format: int32
           maximum: 100000
           minimum: 0
-      - in: query
+      - description: "The page size, at most 100; defaults to 20."
+        in: query
         name: size
         required: false
         schema:
@@ -4736,7 +4963,9 @@ paths:
           format: int32
           maximum: 100
           minimum: 1
-      - in: query
+      - description: "The pagination cursor: the ID of the item after which the page\
+          \ starts."
+        in: query
         name: after
         required: false
         schema:
@@ -4753,7 +4982,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: List the related entries of a ballot
+      summary: List a ballot's related entries
       tags:
       - RelatedEntry
       x-problem-codes:
@@ -4764,14 +4993,15 @@ paths:
   /api/events/{id}/reminder:
     delete:
       description: |-
-        The call also succeeds if there was no reminder.
+        Succeeds even if no reminder exists.
 
         **Roles:** `CUSTOMER`.
 
         **Problem codes:** 403 `ADULT_CHECK_REQUIRED`.
       operationId: releaseReminderCancel
       parameters:
-      - in: path
+      - description: The release ID.
+        in: path
         name: id
         required: true
         schema:
@@ -4782,7 +5012,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
-      summary: Cancel the reminder of a release
+      summary: Delete a release reminder
       tags:
       - ReleaseReminder
       x-problem-codes:
@@ -4791,14 +5021,15 @@ paths:
       - CUSTOMER
     put:
       description: |-
-        The caller gets one mail about 15 minutes before the release opens to them, or before its lottery begins, and one after each change of that time. An allocation is not found. The answer is `RELEASE_NOT_PLANNED` if the release has opened to all or is over.
+        Emails the current customer about 15 minutes before the release opens to them or its lottery starts, and again whenever that time changes. Returns 404 for an allocation, and `RELEASE_NOT_PLANNED` if the release is open to everyone or has ended.
 
         **Roles:** `CUSTOMER`.
 
         **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `EVENT_NOT_FOUND`; 409 `RELEASE_NOT_PLANNED`.
       operationId: releaseReminderRequest
       parameters:
-      - in: path
+      - description: The release ID.
+        in: path
         name: id
         required: true
         schema:
@@ -4809,7 +5040,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
-      summary: Ask for a mail shortly before a release opens
+      summary: Create a release reminder
       tags:
       - ReleaseReminder
       x-problem-codes:
@@ -4821,14 +5052,15 @@ paths:
   /api/events/{id}/resume:
     post:
       description: |-
-        Only an open release can be resumed. The call also succeeds if nothing changes.
+        Resumes admissions to an open release that was paused. The request is idempotent.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `EVENT_NOT_FOUND`; 409 `WRONG_STATUS`.
       operationId: eventResume
       parameters:
-      - in: path
+      - description: The sale ID.
+        in: path
         name: id
         required: true
         schema:
@@ -4855,14 +5087,15 @@ paths:
   /api/events/{id}/reviews:
     get:
       description: |-
-        A group has paid orders of different customers that share a `MAILBOX`, `PHONE`, `ADDRESS` or `CARD`. Groups with an order on hold come first. The answer is 503 while user-service is down.
+        Returns groups of paid orders from different customers that share a `MAILBOX`, `PHONE`, `ADDRESS` or `CARD`. Groups with an order on hold come first. Returns 503 if user-service is unavailable.
 
         **Roles:** `SUPPORT`, `ADMIN`.
 
         **Problem codes:** 404 `EVENT_NOT_FOUND`.
       operationId: reviewGroups
       parameters:
-      - in: path
+      - description: The sale ID.
+        in: path
         name: id
         required: true
         schema:
@@ -4879,7 +5112,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: List the groups of related orders of a release
+      summary: List a release's related orders
       tags:
       - Review
       x-problem-codes:
@@ -4890,14 +5123,15 @@ paths:
   /api/events/{id}/statistics:
     get:
       description: |-
-        The answer counts the `requests`, `admitted`, `soldOut`, `duplicates`, `ineligible`, `waiting`, `queued`, `paid`, `timedOut` and `cancelled` of the whole release. Each item of `series` covers one second, and leaves out the counts that are 0. Once the sale has ended, `series` has only the last 90 days.
+        Returns the totals for `requests`, `admitted`, `soldOut`, `duplicates`, `ineligible`, `waiting`, `queued`, `paid`, `timedOut` and `cancelled`. Each `series` element covers one second and omits zero counts. After the sale ends, `series` retains only the last 90 days.
 
-        **Roles:** none; the call needs no token.
+        **Roles:** none; no authentication is required.
 
         **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `EVENT_NOT_FOUND`.
       operationId: eventReportStatistics
       parameters:
-      - in: path
+      - description: The sale ID.
+        in: path
         name: id
         required: true
         schema:
@@ -4913,7 +5147,7 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
       security: []
-      summary: Get the statistics of a release
+      summary: Retrieve release statistics
       tags:
       - EventReport
       x-problem-codes:
@@ -4922,14 +5156,15 @@ paths:
   /api/events/{id}/story:
     get:
       description: |-
-        The answer has the merchant's `text` and `picture`, if there are any. The picture is at `/api/shop/pictures/{name}`. An allocation gets `EVENT_NOT_FOUND`, because its story is only for the customers on its list, who find it in `GET /api/allocations/me`.
+        Returns the `text` and `picture` of a release or ballot, if set. The image is served at `/api/shop/pictures/{name}`. Fails with `EVENT_NOT_FOUND` for an allocation, whose story is private to listed customers; see `GET /api/allocations/me`.
 
-        **Roles:** none; the call needs no token.
+        **Roles:** none; no authentication is required.
 
         **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `EVENT_NOT_FOUND`.
       operationId: storyOfRelease
       parameters:
-      - in: path
+      - description: The sale ID.
+        in: path
         name: id
         required: true
         schema:
@@ -4945,7 +5180,7 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
       security: []
-      summary: Get the story of a release or a ballot
+      summary: Retrieve a sale's story
       tags:
       - Story
       x-problem-codes:
@@ -4953,14 +5188,15 @@ paths:
       - 404 EVENT_NOT_FOUND
     put:
       description: |-
-        The story of a release, a ballot or an allocation can change at any time. `text` has up to 2,000 characters in each language, and `picture` is a name from `POST /api/settings/pictures`. A field that is absent is removed.
+        Allowed at any time for releases, ballots and allocations. `text` is limited to 2,000 characters per language. Omitted fields are cleared.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `EVENT_NOT_FOUND`.
       operationId: storyReplace
       parameters:
-      - in: path
+      - description: The sale ID.
+        in: path
         name: id
         required: true
         schema:
@@ -4981,7 +5217,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Replace the story of a sale event
+      summary: Replace a sale's story
       tags:
       - Story
       x-problem-codes:
@@ -4991,20 +5227,23 @@ paths:
   /api/events/{id}/winners:
     get:
       description: |-
-        These are the lots that have got an order, in the draw or later, wine by wine in the order of their places.
+        Returns the entries that received an order in or after the draw, sorted by wine and draw position.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `EVENT_NOT_FOUND`.
       operationId: eventReportWinners
       parameters:
-      - in: path
+      - description: The sale ID.
+        in: path
         name: id
         required: true
         schema:
           type: string
           format: uuid
-      - in: query
+      - description: "The zero-based page number, counted from `after` if given; defaults\
+          \ to 0."
+        in: query
         name: page
         required: false
         schema:
@@ -5012,7 +5251,8 @@ paths:
           format: int32
           maximum: 100000
           minimum: 0
-      - in: query
+      - description: "The page size, at most 100; defaults to 20."
+        in: query
         name: size
         required: false
         schema:
@@ -5020,7 +5260,9 @@ paths:
           format: int32
           maximum: 100
           minimum: 1
-      - in: query
+      - description: "The pagination cursor: the ID of the item after which the page\
+          \ starts."
+        in: query
         name: after
         required: false
         schema:
@@ -5037,7 +5279,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: List the winners of a ballot
+      summary: List a ballot's winners
       tags:
       - EventReport
       x-problem-codes:
@@ -5047,26 +5289,30 @@ paths:
   /api/events/{id}/wishes:
     get:
       description: |-
-        The oldest open allocation request comes first. With several wines, the call is about the one in `productId`, or else about the first.
+        Returns the requests for one wine in a sale, starting with the oldest open request.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `EVENT_NOT_FOUND`.
       operationId: wishAll
       parameters:
-      - in: path
+      - description: The sale ID.
+        in: path
         name: id
         required: true
         schema:
           type: string
           format: uuid
-      - in: query
+      - description: The product ID of a wine in the sale; defaults to the first wine.
+        in: query
         name: productId
         required: false
         schema:
           type: string
           format: uuid
-      - in: query
+      - description: "The zero-based page number, counted from `after` if given; defaults\
+          \ to 0."
+        in: query
         name: page
         required: false
         schema:
@@ -5074,7 +5320,8 @@ paths:
           format: int32
           maximum: 100000
           minimum: 0
-      - in: query
+      - description: "The page size, at most 100; defaults to 20."
+        in: query
         name: size
         required: false
         schema:
@@ -5082,7 +5329,9 @@ paths:
           format: int32
           maximum: 100
           minimum: 1
-      - in: query
+      - description: "The pagination cursor: the ID of the item after which the page\
+          \ starts."
+        in: query
         name: after
         required: false
         schema:
@@ -5099,7 +5348,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: List the requests for more bottles of a sale event
+      summary: List allocation requests
       tags:
       - Wish
       x-problem-codes:
@@ -5109,20 +5358,22 @@ paths:
   /api/events/{id}/wishes/me:
     delete:
       description: |-
-        A granted allocation request cannot be withdrawn. With several wines, the call is about the one in `productId`, or else about the first.
+        A granted request cannot be withdrawn.
 
         **Roles:** `CUSTOMER`.
 
         **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `INELIGIBLE`; 404 `EVENT_NOT_FOUND`; 409 `EVENT_CLOSED`, `EVENT_NOT_OPEN`, `WISH_GRANTED`, `WRONG_STATUS`.
       operationId: wishWithdraw
       parameters:
-      - in: path
+      - description: The sale ID.
+        in: path
         name: id
         required: true
         schema:
           type: string
           format: uuid
-      - in: query
+      - description: The product ID of a wine in the sale; defaults to the first wine.
+        in: query
         name: productId
         required: false
         schema:
@@ -5133,7 +5384,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
-      summary: Withdraw the customer's allocation request
+      summary: Withdraw your allocation request
       tags:
       - Wish
       x-problem-codes:
@@ -5148,20 +5399,22 @@ paths:
       - CUSTOMER
     get:
       description: |-
-        `quantity` is the number of units that the customer asks for beyond `perCustomer` or beyond the share. With several wines, the call is about the one in `productId`, or else about the first.
+        `quantity` is the number of units requested beyond `perCustomer` or the caller's share.
 
         **Roles:** `CUSTOMER`.
 
         **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `EVENT_NOT_FOUND`.
       operationId: wishMine
       parameters:
-      - in: path
+      - description: The sale ID.
+        in: path
         name: id
         required: true
         schema:
           type: string
           format: uuid
-      - in: query
+      - description: The product ID of a wine in the sale; defaults to the first wine.
+        in: query
         name: productId
         required: false
         schema:
@@ -5176,7 +5429,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Get the customer's allocation request
+      summary: Retrieve your allocation request
       tags:
       - Wish
       x-problem-codes:
@@ -5186,22 +5439,24 @@ paths:
       - CUSTOMER
     put:
       description: |-
-        In a release, the customer needs an order of the event, and gets `ENTRY_NOT_FOUND` otherwise. In an allocation, all customers on the list can make an allocation request until the end. A granted request cannot change. With several wines, the call is about the one in `productId`, or else about the first.
+        Requests additional units. In a release, the caller must have an order in the sale, or the request fails with `ENTRY_NOT_FOUND`. In an allocation, any listed customer can make a request until it ends. A granted request cannot be changed.
 
-        The units that are left when an event ends go to its requests before they go on sale. The requests get one unit each in turn, oldest first, and each becomes one order. While requests are open, the event also waits for the units of its unpaid orders. Staff grant the requests that are made later.
+        When a sale ends, leftover units go to requests before general sale. They are distributed round-robin, oldest request first, with one order per request. While requests are open, the sale also waits for units from unpaid orders. Staff grant later requests manually.
 
         **Roles:** `CUSTOMER`.
 
         **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `EMAIL_NOT_CONFIRMED`, `INELIGIBLE`; 404 `ENTRY_NOT_FOUND`, `EVENT_NOT_FOUND`; 409 `EVENT_CLOSED`, `EVENT_NOT_OPEN`, `SHOP_CLOSED`, `SHOP_NOT_OPEN`, `WISH_GRANTED`, `WRONG_STATUS`.
       operationId: wishWish
       parameters:
-      - in: path
+      - description: The sale ID.
+        in: path
         name: id
         required: true
         schema:
           type: string
           format: uuid
-      - in: query
+      - description: The product ID of a wine in the sale; defaults to the first wine.
+        in: query
         name: productId
         required: false
         schema:
@@ -5222,7 +5477,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Request more bottles
+      summary: Create or update your allocation request
       tags:
       - Wish
       x-problem-codes:
@@ -5242,26 +5497,29 @@ paths:
   /api/events/{id}/wishes/{wishId}/grant:
     post:
       description: |-
-        The customer gets an order at the event's price, and has the `paymentWindow` to pay. `WISH_GRANTED` has the `orderId`. The answer is `EVENT_NOT_CLOSED` until the event has returned its units.
+        Places an order at the sale price, payable within `paymentWindow`. `WISH_GRANTED` includes the existing `orderId`. Fails with `EVENT_NOT_CLOSED` until the sale has returned its units to stock.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `EVENT_NOT_FOUND`, `WISH_NOT_FOUND`; 409 `CUSTOMER_OWES_PAYMENTS`, `EVENT_NOT_CLOSED`, `NOT_ENOUGH_STOCK`, `SHOP_CLOSED`, `WISH_GRANTED`, `WRONG_STATUS`; 503 `SELLING_STOPPED`.
       operationId: wishGrant
       parameters:
-      - in: path
+      - description: The sale ID.
+        in: path
         name: id
         required: true
         schema:
           type: string
           format: uuid
-      - in: query
+      - description: The product ID of a wine in the sale; defaults to the first wine.
+        in: query
         name: productId
         required: false
         schema:
           type: string
           format: uuid
-      - in: path
+      - description: The allocation request ID.
+        in: path
         name: wishId
         required: true
         schema:
@@ -5282,7 +5540,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Grant a request
+      summary: Grant an allocation request
       tags:
       - Wish
       x-problem-codes:
@@ -5301,26 +5559,28 @@ paths:
   /api/events/{id}/write-offs:
     post:
       description: |-
-        The event has that many units fewer. They leave the stock a moment later, and are not for sale in between. `UNITS_PROMISED` has `promised`. The answer is `WRONG_STATUS` while the event is only planned or is getting more units, and after its end. An allocation allows write-offs until its leftover units have been passed on. With several wines, the call is about the one in `productId`, or else about the first.
+        Removes broken or lost units from the sale. They are deducted from stock shortly afterwards, and cannot be sold in between. `UNITS_PROMISED` includes `promised`. Fails with `WRONG_STATUS` if the sale is only scheduled, is acquiring more units or has ended. Allocations allow write-offs until their leftover units are transferred.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `EVENT_NOT_FOUND`; 409 `REQUEST_IN_PROGRESS`, `UNITS_PROMISED`, `WRONG_STATUS`; 422 `IDEMPOTENCY_KEY_REUSED`.
       operationId: eventWriteOff
       parameters:
-      - in: path
+      - description: The sale ID.
+        in: path
         name: id
         required: true
         schema:
           type: string
           format: uuid
-      - in: query
+      - description: The product ID of a wine in the sale; defaults to the first wine.
+        in: query
         name: productId
         required: false
         schema:
           type: string
           format: uuid
-      - description: A repeated request with the same key has no second effect.
+      - description: A unique key that makes the request safe to retry.
         in: header
         name: Idempotency-Key
         schema:
@@ -5342,7 +5602,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Write off broken bottles of a sale event
+      summary: Write off a sale's stock
       tags:
       - Event
       x-problem-codes:
@@ -5359,9 +5619,9 @@ paths:
       description: |-
         Each `deliveryId` is counted only once. The quantity is 1 to 1,000,000.
 
-        The request has no token, but the headers of [Standard Webhooks](https://www.standardwebhooks.com): `webhook-id`, `webhook-timestamp` and `webhook-signature`. The timestamp is in seconds, and may be at most 5 minutes off. The signature is `v1,` followed by the base64 of the HMAC-SHA256 over `id.timestamp.body`, and several signatures can be separated by spaces. The key is the base64 text after `whsec_` in the secret. A missing header and a timestamp out of range get `BAD_SIGNATURE`, too.
+        The request is authenticated by the headers of [Standard Webhooks](https://www.standardwebhooks.com): `webhook-id`, `webhook-timestamp` and `webhook-signature`. The timestamp is in seconds, with a tolerance of 5 minutes. The signature is `v1,` followed by the base64 of the HMAC-SHA256 over `id.timestamp.body`, and several signatures can be separated by spaces. The key is the base64 text after `whsec_` in the secret. A missing header or out-of-range timestamp also returns `BAD_SIGNATURE`.
 
-        **Roles:** none; the call needs no token.
+        **Roles:** none; no authentication is required.
 
         **Problem codes:** 401 `BAD_SIGNATURE`; 404 `PRODUCT_NOT_FOUND`.
       operationId: deliveryDeliver
@@ -5381,7 +5641,7 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
       security: []
-      summary: Receive the supplier's signed report of a delivery
+      summary: Receive a supplier delivery
       tags:
       - Delivery
       x-problem-codes:
@@ -5390,9 +5650,9 @@ paths:
   /api/fulfilment:
     get:
       description: |-
-        The amounts are for one bottle in the shop's country. `deliveryVaries` says whether the cost depends on the place or on the number of bottles.
+        Returns whether the shop offers pick-up and delivery, and the domestic delivery cost for one bottle.
 
-        **Roles:** none; the call needs no token.
+        **Roles:** none; no authentication is required.
       operationId: fulfilmentOffered
       responses:
         "200":
@@ -5404,24 +5664,27 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
       security: []
-      summary: Get the ways in which orders reach customers
+      summary: Retrieve fulfilment options
       tags:
       - Fulfilment
   /api/invoices:
     get:
       description: |-
-        `month`, such as `2027-01`, narrows the list by the date of issue in the shop's time zone. A live shop leaves out the documents of test payments.
+        Returns invoices and credit notes, newest first. Documents for test payments are excluded once the shop is live.
 
         **Roles:** `SUPPORT`, `ACCOUNTING`, `ADMIN`.
       operationId: invoiceList
       parameters:
-      - in: query
+      - description: "The month of issue in the shop's time zone, such as `2027-01`."
+        in: query
         name: month
         required: false
         schema:
           type: string
           pattern: "^(?:[0-9]{4}-(0[1-9]|1[0-2]))$"
-      - in: query
+      - description: "The zero-based page number, counted from `after` if given; defaults\
+          \ to 0."
+        in: query
         name: page
         required: false
         schema:
@@ -5429,7 +5692,8 @@ paths:
           format: int32
           maximum: 100000
           minimum: 0
-      - in: query
+      - description: "The page size, at most 100; defaults to 20."
+        in: query
         name: size
         required: false
         schema:
@@ -5437,7 +5701,9 @@ paths:
           format: int32
           maximum: 100
           minimum: 1
-      - in: query
+      - description: "The pagination cursor: the ID of the item after which the page\
+          \ starts."
+        in: query
         name: after
         required: false
         schema:
@@ -5454,7 +5720,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: "List the invoices and credit notes, newest first"
+      summary: List invoices
       tags:
       - Invoice
       x-roles:
@@ -5464,12 +5730,13 @@ paths:
   /api/invoices/archive:
     get:
       description: |-
-        The ZIP file has the PDF of each document that was issued in `month`, such as `2027-01`, and `list.csv` with their amounts. In that list, the amounts of credit notes are negative.
+        Returns a ZIP archive with the PDF of each invoice and credit note issued in `month`, and their amounts in `list.csv`. Credit note amounts are negative in that file.
 
         **Roles:** `SUPPORT`, `ACCOUNTING`, `ADMIN`.
       operationId: invoiceArchive
       parameters:
-      - in: query
+      - description: "The month of issue in the shop's time zone, such as `2027-01`."
+        in: query
         name: month
         required: true
         schema:
@@ -5485,7 +5752,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Download the invoices and credit notes of a month
+      summary: Export a month's invoices
       tags:
       - Invoice
       x-roles:
@@ -5495,7 +5762,7 @@ paths:
   /api/invoices/status:
     get:
       description: |-
-        `failures` has up to 100 of the orders whose documents could not be issued; the shop retries them. `withMissingLetters` and `dataLoss` cover the last seven days.
+        `failures` lists up to 100 orders whose documents could not be issued; these are retried automatically. `withMissingLetters` and `dataLoss` cover the last seven days.
 
         **Roles:** `SUPPORT`, `ACCOUNTING`, `ADMIN`.
       operationId: invoiceStatus
@@ -5508,7 +5775,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Get what staff have to know about invoices
+      summary: Retrieve the invoicing status
       tags:
       - Invoice
       x-roles:
@@ -5518,14 +5785,15 @@ paths:
   /api/invoices/{id}:
     get:
       description: |-
-        It can be read by its customer, and by the roles SUPPORT and ACCOUNTING.
+        Returns an invoice or credit note. Available to its customer and to the `SUPPORT` and `ACCOUNTING` roles.
 
         **Roles:** `CUSTOMER`, `SUPPORT`, `ACCOUNTING`, `ADMIN`.
 
         **Problem codes:** 404 `INVOICE_NOT_FOUND`.
       operationId: invoiceFind
       parameters:
-      - in: path
+      - description: The invoice or credit note ID.
+        in: path
         name: id
         required: true
         schema:
@@ -5540,7 +5808,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Get an invoice or a credit note
+      summary: Retrieve an invoice
       tags:
       - Invoice
       x-problem-codes:
@@ -5553,14 +5821,15 @@ paths:
   /api/invoices/{id}/pdf:
     get:
       description: |-
-        The file is a PDF/A-3 with Factur-X, and never changes. It can be read by its customer, and by the roles SUPPORT and ACCOUNTING. An erased document gets 404.
+        Returns an invoice or credit note as an immutable PDF/A-3 with Factur-X data, or 404 if it was erased. Available to its customer and to the `SUPPORT` and `ACCOUNTING` roles.
 
         **Roles:** `CUSTOMER`, `SUPPORT`, `ACCOUNTING`, `ADMIN`.
 
         **Problem codes:** 404 `INVOICE_NOT_FOUND`.
       operationId: invoiceDownload
       parameters:
-      - in: path
+      - description: The invoice or credit note ID.
+        in: path
         name: id
         required: true
         schema:
@@ -5576,7 +5845,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Download an invoice or a credit note
+      summary: Download an invoice
       tags:
       - Invoice
       x-problem-codes:
@@ -5589,12 +5858,14 @@ paths:
   /api/keys:
     get:
       description: |-
-        The newest key comes first. The list does not have the keys' secrets.
+        Returns API keys without their secrets, newest first.
 
         **Roles:** `ADMIN`.
       operationId: apiKeyKeys
       parameters:
-      - in: query
+      - description: "The zero-based page number, counted from `after` if given; defaults\
+          \ to 0."
+        in: query
         name: page
         required: false
         schema:
@@ -5602,7 +5873,8 @@ paths:
           format: int32
           maximum: 100000
           minimum: 0
-      - in: query
+      - description: "The page size, at most 100; defaults to 20."
+        in: query
         name: size
         required: false
         schema:
@@ -5610,7 +5882,9 @@ paths:
           format: int32
           maximum: 100
           minimum: 1
-      - in: query
+      - description: "The pagination cursor: the ID of the item after which the page\
+          \ starts."
+        in: query
         name: after
         required: false
         schema:
@@ -5627,14 +5901,14 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: List the API keys
+      summary: List API keys
       tags:
       - ApiKey
       x-roles:
       - ADMIN
     post:
       description: |-
-        The roles are one or more of `CELLAR`, `SUPPORT` and `ACCOUNTING`. `expiresAt` is within the next ten years. Only this answer has the `key`, which a program sends in place of an access token. The call needs a login of the last five minutes.
+        The `key` is returned only in this response. Integrations send it in place of an access token. Requires a login within the last five minutes (step-up authentication).
 
         **Roles:** `ADMIN`.
 
@@ -5676,7 +5950,8 @@ paths:
         **Problem codes:** 404 `NOT_FOUND`.
       operationId: apiKeyRevoke
       parameters:
-      - in: path
+      - description: The API key ID.
+        in: path
         name: id
         required: true
         schema:
@@ -5697,9 +5972,9 @@ paths:
   /api/login-providers:
     get:
       description: |-
-        These are the shop's OpenID Connect providers.
+        Returns the configured OpenID Connect providers.
 
-        **Roles:** none; the call needs no token.
+        **Roles:** none; no authentication is required.
       operationId: providerLoginProviders
       responses:
         "200":
@@ -5713,29 +5988,32 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
       security: []
-      summary: List the login providers
+      summary: List login providers
       tags:
       - Provider
   /api/notifications:
     get:
       description: |-
-        The newest mail comes first. A mail beyond its recipient's daily allowance is `WITHDRAWN`, and `lastError` says so. A request to pay is `WITHDRAWN` if its order was paid or ended before it was sent.
+        Returns emails, newest first. An email over its recipient's daily quota is `WITHDRAWN`, with the reason in `lastError`. A payment request is `WITHDRAWN` if its order was paid or ended before sending.
 
         **Roles:** `SUPPORT`, `ADMIN`.
       operationId: notificationList
       parameters:
-      - in: query
+      - description: The order ID to filter by.
+        in: query
         name: orderId
         required: false
         schema:
           type: string
           format: uuid
-      - in: query
+      - description: The recipient address to filter by.
+        in: query
         name: recipient
         required: false
         schema:
           type: string
-      - in: query
+      - description: The delivery status to filter by.
+        in: query
         name: status
         required: false
         schema:
@@ -5750,7 +6028,9 @@ paths:
           - WITHDRAWN
           - SUPPRESSED
           - RECIPIENT_LEFT
-      - in: query
+      - description: "The zero-based page number, counted from `after` if given; defaults\
+          \ to 0."
+        in: query
         name: page
         required: false
         schema:
@@ -5758,7 +6038,8 @@ paths:
           format: int32
           maximum: 100000
           minimum: 0
-      - in: query
+      - description: "The page size, at most 100; defaults to 20."
+        in: query
         name: size
         required: false
         schema:
@@ -5766,7 +6047,9 @@ paths:
           format: int32
           maximum: 100
           minimum: 1
-      - in: query
+      - description: "The pagination cursor: the ID of the item after which the page\
+          \ starts."
+        in: query
         name: after
         required: false
         schema:
@@ -5783,7 +6066,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Search the mails
+      summary: List emails
       tags:
       - Notification
       x-roles:
@@ -5792,12 +6075,14 @@ paths:
   /api/notifications/mine:
     get:
       description: |-
-        The list has only the mails to the caller.
+        Returns only emails addressed to the current user.
 
         **Roles:** `CUSTOMER`.
       operationId: notificationOwn
       parameters:
-      - in: query
+      - description: "The zero-based page number, counted from `after` if given; defaults\
+          \ to 0."
+        in: query
         name: page
         required: false
         schema:
@@ -5805,7 +6090,8 @@ paths:
           format: int32
           maximum: 100000
           minimum: 0
-      - in: query
+      - description: "The page size, at most 100; defaults to 20."
+        in: query
         name: size
         required: false
         schema:
@@ -5813,7 +6099,9 @@ paths:
           format: int32
           maximum: 100
           minimum: 1
-      - in: query
+      - description: "The pagination cursor: the ID of the item after which the page\
+          \ starts."
+        in: query
         name: after
         required: false
         schema:
@@ -5830,7 +6118,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: List the customer's mails
+      summary: List your emails
       tags:
       - Notification
       x-roles:
@@ -5838,7 +6126,7 @@ paths:
   /api/notifications/new-order-recipients:
     get:
       description: |-
-        A shop has up to 5 such addresses.
+        Returns up to 5 addresses that are notified of each paid order.
 
         **Roles:** `ADMIN`.
       operationId: newOrderRecipientFind
@@ -5851,14 +6139,14 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Get the addresses that are told of each paid order
+      summary: List new order notification recipients
       tags:
       - NewOrderRecipient
       x-roles:
       - ADMIN
     put:
       description: |-
-        Each of up to 5 addresses gets a mail for each order that is paid after it was added. The mail about a pick-up waits 30 s, and is left out if the order is handed over by then.
+        Each of up to 5 addresses receives an email for every order paid after it was added. For pick-up orders, the email is delayed by 30 seconds and skipped if the order has been picked up by then.
 
         **Roles:** `ADMIN`.
       operationId: newOrderRecipientReplace
@@ -5877,7 +6165,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Set the addresses that are told of each paid order
+      summary: Set new order notification recipients
       tags:
       - NewOrderRecipient
       x-roles:
@@ -5885,22 +6173,26 @@ paths:
   /api/notifications/suppressions:
     get:
       description: |-
-        The newest suppression comes first. Its `cause` is `BOUNCE` or `COMPLAINT`.
+        Returns addresses suppressed after a `BOUNCE` or `COMPLAINT`, newest first.
 
         **Roles:** `SUPPORT`, `ADMIN`.
       operationId: suppressionList
       parameters:
-      - in: query
+      - description: The email address to filter by.
+        in: query
         name: address
         required: false
         schema:
           type: string
-      - in: query
+      - description: "True for active suppressions only, false for lifted ones only."
+        in: query
         name: inForce
         required: false
         schema:
           type: boolean
-      - in: query
+      - description: "The zero-based page number, counted from `after` if given; defaults\
+          \ to 0."
+        in: query
         name: page
         required: false
         schema:
@@ -5908,7 +6200,8 @@ paths:
           format: int32
           maximum: 100000
           minimum: 0
-      - in: query
+      - description: "The page size, at most 100; defaults to 20."
+        in: query
         name: size
         required: false
         schema:
@@ -5916,7 +6209,9 @@ paths:
           format: int32
           maximum: 100
           minimum: 1
-      - in: query
+      - description: "The pagination cursor: the ID of the item after which the page\
+          \ starts."
+        in: query
         name: after
         required: false
         schema:
@@ -5933,7 +6228,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: List the addresses that get no mails
+      summary: List email suppressions
       tags:
       - Suppression
       x-roles:
@@ -5942,14 +6237,15 @@ paths:
   /api/notifications/suppressions/{id}/lift:
     post:
       description: |-
-        The suppression stays in the list, with the `reason` and the member of staff who has lifted it.
+        Allows emails to the address again. The entry remains listed, with the `reason` and the staff member who lifted it.
 
         **Roles:** `SUPPORT`, `ADMIN`.
 
         **Problem codes:** 404 `NOT_FOUND`; 409 `ALREADY_LIFTED`.
       operationId: suppressionLift
       parameters:
-      - in: path
+      - description: The suppression ID.
+        in: path
         name: id
         required: true
         schema:
@@ -5970,7 +6266,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Send mails to a suppressed address again
+      summary: Lift an email suppression
       tags:
       - Suppression
       x-problem-codes:
@@ -5982,14 +6278,15 @@ paths:
   /api/notifications/{id}/resend:
     post:
       description: |-
-        The answer is `WRONG_STATUS` unless the mail is `SENT`, `FAILED`, `IN_DOUBT` or `SUPPRESSED`, and also for a reminder whose deadline has passed. It is `MAIL_OUTDATED` if a later mail has made this one untrue, such as a request to pay after a newer one or after the payment or the end of its order.
+        Returns `WRONG_STATUS` unless the email is `SENT`, `FAILED`, `IN_DOUBT` or `SUPPRESSED`, and for a reminder past its deadline. Returns `MAIL_OUTDATED` if a later email supersedes it, as when a payment request is followed by a newer one or its order is paid or ends.
 
         **Roles:** `SUPPORT`, `ADMIN`.
 
         **Problem codes:** 404 `NOT_FOUND`; 409 `ADDRESS_SUPPRESSED`, `MAIL_OUTDATED`, `WRONG_STATUS`.
       operationId: notificationResend
       parameters:
-      - in: path
+      - description: The email ID.
+        in: path
         name: id
         required: true
         schema:
@@ -6004,7 +6301,7 @@ paths:
           description: Accepted
         default:
           $ref: "#/components/responses/Problem"
-      summary: Send a mail again
+      summary: Resend an email
       tags:
       - Notification
       x-problem-codes:
@@ -6018,14 +6315,15 @@ paths:
   /api/notifications/{id}/text:
     get:
       description: |-
-        The text lacks codes and the tokens of links. A mail about an order has the text with which it was last sent, until its customer deletes the account. Any other text is written again with the present settings.
+        Codes and link tokens are redacted. Order emails return the text as last sent, until the customer deletes their account. Other emails are re-rendered with the current settings.
 
         **Roles:** `SUPPORT`, `ADMIN`.
 
         **Problem codes:** 404 `NOT_FOUND`.
       operationId: notificationText
       parameters:
-      - in: path
+      - description: The email ID.
+        in: path
         name: id
         required: true
         schema:
@@ -6040,7 +6338,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Get the text of a mail
+      summary: Retrieve an email's text
       tags:
       - Notification
       x-problem-codes:
@@ -6051,7 +6349,7 @@ paths:
   /api/opening:
     get:
       description: |-
-        The shop cannot open for the first time while any of the `gaps` remains. Until it is open, orders, entries and allocation requests of callers who are not staff get `SHOP_NOT_OPEN`.
+        All `gaps` must be resolved before the shop first opens. Until it is open, orders, entries and allocation requests from non-staff callers fail with `SHOP_NOT_OPEN`.
 
         **Roles:** `ADMIN`.
       operationId: openingChecklist
@@ -6064,7 +6362,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Get what keeps the shop from opening
+      summary: Retrieve the launch checklist
       tags:
       - Opening
       x-roles:
@@ -6085,7 +6383,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Ask the identification agency whether it accepts the shop's key
+      summary: Test the identity verification provider
       tags:
       - Opening
       x-roles:
@@ -6093,7 +6391,7 @@ paths:
   /api/opening/mail:
     get:
       description: |-
-        `last` is the newest test mail, as in `GET /api/notifications`.
+        `last` is the latest test email, in the format of `GET /api/notifications`.
 
         **Roles:** `ADMIN`.
       operationId: openingLastMail
@@ -6106,14 +6404,14 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Get the mail provider and what became of the last test mail
+      summary: Retrieve the email provider status
       tags:
       - Opening
       x-roles:
       - ADMIN
     post:
       description: |-
-        `language` is `KO`, `EN` or any further language of the shop. `GET /api/opening/mail` tells what became of the mail.
+        Check the result with `GET /api/opening/mail`.
 
         **Roles:** `ADMIN`.
       operationId: openingSendMail
@@ -6132,7 +6430,7 @@ paths:
           description: Accepted
         default:
           $ref: "#/components/responses/Problem"
-      summary: Send a test mail
+      summary: Send a test email
       tags:
       - Opening
       x-roles:
@@ -6140,7 +6438,7 @@ paths:
   /api/opening/payments:
     get:
       description: |-
-        `state` is `WORKS`, `NOT_SET_UP`, `KEY_REFUSED` or `NO_ANSWER`.
+        Checks whether the provider accepts the shop's API key. `state` is `WORKS`, `NOT_SET_UP`, `KEY_REFUSED` or `NO_ANSWER`.
 
         **Roles:** `ADMIN`.
       operationId: openingAskProvider
@@ -6153,7 +6451,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Ask the payment provider whether it accepts the shop's key
+      summary: Test the payment provider connection
       tags:
       - Opening
       x-roles:
@@ -6161,16 +6459,17 @@ paths:
   /api/orders:
     get:
       description: |-
-        A member gets their own orders, newest first.
+        Returns the caller's orders, newest first.
 
-        With `scope=all`, which is only for staff and API keys, the list has all customers' orders with their `customerId`, oldest first. `newestFirst=true` reverses it. `q` is the id of an order, a customer, a product or an event, a coupon code, a tracking number, or a part of a wine's name. An order's number, which is the last eight characters of its id, and a tracking number are found with any separators, and also inside a longer text. `from` and `until` are the first and last day in the shop's zone.
+        Staff and API keys can set `scope=all` to search all customers' orders. These results include `customerId`, and are sorted oldest first unless `newestFirst=true`. `q` matches order numbers (the last eight characters of the ID) and tracking numbers regardless of separators, even within longer text.
 
-        With `scope=all` and `Accept: text/csv`, the answer is a file of all matching orders. With the media type of `.xlsx`, it is a workbook with a sheet of the orders and a sheet of their lines. Requests for files refuse `newestFirst` and unknown parameters.
+        To export all matching orders, combine `scope=all` with `Accept: text/csv`, or with the `.xlsx` media type for a workbook of orders and line items. Exports reject `newestFirst` and unknown parameters.
 
         **Roles:** `CUSTOMER`, `CELLAR`, `SUPPORT`, `ACCOUNTING`, `ADMIN`.
       operationId: orderList
       parameters:
-      - in: query
+      - description: The order status to filter by.
+        in: query
         name: status
         required: false
         schema:
@@ -6188,7 +6487,9 @@ paths:
           - STOCK_OUT
           - TIMEOUT
           - CANCELLED
-      - in: query
+      - description: "The zero-based page number, counted from `after` if given; defaults\
+          \ to 0."
+        in: query
         name: page
         required: false
         schema:
@@ -6196,7 +6497,8 @@ paths:
           format: int32
           maximum: 100000
           minimum: 0
-      - in: query
+      - description: "The page size, at most 100; defaults to 20."
+        in: query
         name: size
         required: false
         schema:
@@ -6204,7 +6506,9 @@ paths:
           format: int32
           maximum: 100
           minimum: 1
-      - in: query
+      - description: "The pagination cursor: the ID of the item after which the page\
+          \ starts."
+        in: query
         name: after
         required: false
         schema:
@@ -6212,14 +6516,18 @@ paths:
           - string
           - "null"
           format: uuid
-      - in: query
+      - description: "True for only the orders fully refunded after shipment or pick-up,\
+          \ false to exclude them."
+        in: query
         name: refunded
         required: false
         schema:
           type:
           - boolean
           - "null"
-      - in: query
+      - description: "The search text: an order number, an order, customer, product\
+          \ or sale ID, a coupon code, a tracking number, or part of a wine's name."
+        in: query
         name: q
         required: false
         schema:
@@ -6228,7 +6536,8 @@ paths:
           - "null"
           maxLength: 200
           minLength: 0
-      - in: query
+      - description: "The earliest order date (inclusive), in the shop's time zone."
+        in: query
         name: from
         required: false
         schema:
@@ -6236,7 +6545,8 @@ paths:
           - string
           - "null"
           format: date
-      - in: query
+      - description: "The latest order date (inclusive), in the shop's time zone."
+        in: query
         name: until
         required: false
         schema:
@@ -6244,7 +6554,8 @@ paths:
           - string
           - "null"
           format: date
-      - in: query
+      - description: Whether to sort newest first; requires `scope=all`.
+        in: query
         name: newestFirst
         required: false
         schema:
@@ -6264,11 +6575,11 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/PageOfOrderView"
-          description: The answer is a file instead if `Accept` is application/vnd.openxmlformats-officedocument.spreadsheetml.sheet
+          description: The response is a file instead if `Accept` is application/vnd.openxmlformats-officedocument.spreadsheetml.sheet
             or text/csv.
         default:
           $ref: "#/components/responses/Problem"
-      summary: "List the customer's orders, or search all orders"
+      summary: List orders
       tags:
       - Order
       x-roles:
@@ -6279,30 +6590,34 @@ paths:
       - ADMIN
     post:
       description: |-
-        The answer has the order, which is `PENDING` while the saga decides, and its `Location`. With the header `Prefer: wait=5`, the call waits that many seconds for the decision, at most 30. An order has 1 to 20 lines, each with a quantity of 1 to 999.
+        Returns the new order and its `Location`. The order is `PENDING` while the saga processes it asynchronously. Send `Prefer: wait=5` to wait up to that many seconds for the outcome (maximum 30).
 
-        `whenOutOfStock` is `CANCEL` (the default) or `RESERVE`, which makes the order a backorder, allows only one line, and needs a confirmed e-mail address. The coupon of a backorder is checked at once, and is redeemed when the order is served if it is still valid then.
+        **Items.** An order has 1 to 20 lines of 1 to 999 units each. `whenOutOfStock: "RESERVE"` allows a backorder, which is limited to one line and requires a confirmed email address. A backorder's coupon is validated immediately, and redeemed when the order is filled if it is still valid.
 
-        `fulfilment` is `{type:"PICKUP",storeId}` or `{type:"DELIVERY",address,note}`; without it, staff decide. The country defaults to the shop's, and `note` is for the courier. `postalCode` is required in countries that have postal codes, has to have their format, and is stored as they write it. `phone` has to be a valid number as dialled in that country or in the shop's.
+        **Fulfilment.** `fulfilment` is `{type:"PICKUP",storeId}` or `{type:"DELIVERY",address,note}`. If it is omitted, staff decide. The country defaults to the shop's. `postalCode` is required in countries that use one, and is validated and normalised. `phone` must be valid when dialled from the destination or the shop's country.
 
-        `termsVersion` has to be one of the `versions` of `GET /api/shop/terms`, here and at the payment. Without it, the order stores the version that is in force. An order of a sale or by staff gets its version when its payment begins or a payment method is chosen. If `GET /api/shop` has an `ageToConfirm`, ask the buyer to confirm that age, and send it as `confirmedAge` (18 to 25) here or with the payment session. The order keeps the first one, and no call is refused for lacking it.
+        **Terms.** Here and at payment, `termsVersion` must be one of the `versions` from `GET /api/shop/terms`, and defaults to the current one. Sale orders and orders placed by staff get their version when payment starts or a payment method is selected.
 
-        - `RESERVATION_LIMIT_REACHED` has `max` and `reserved`: the customer would have more bottles or cases of a wine on backorder than the shop allows, which is 12 by default.
-        - `UNPAID_LIMIT_REACHED` has `unpaid` and `limit`, both in bottles.
-        - `ORDERING_PAUSED` has `until`, and follows several orders that ended unpaid.
-        - `FULFILMENT_NOT_POSSIBLE` means that the shop does not offer that fulfilment.
+        **Age.** If `GET /api/shop` returns `ageToConfirm`, ask the buyer to confirm that age, and send it as `confirmedAge` (18 to 25) here or with the payment session. The field is optional, and the order keeps the first value.
+
+        - `RESERVATION_LIMIT_REACHED` (with `max` and `reserved`): the customer would exceed the backorder limit for the wine, 12 bottles or cases by default.
+        - `UNPAID_LIMIT_REACHED` (with `unpaid` and `limit`): the customer would exceed the limit on unpaid bottles.
+        - `ORDERING_PAUSED` (with `until`): several of the customer's orders ended unpaid.
+        - `FULFILMENT_NOT_POSSIBLE`: the shop does not offer the fulfilment method.
 
         **Roles:** `CUSTOMER`.
 
         **Problem codes:** 403 `ADULT_CHECK_REQUIRED`, `EMAIL_NOT_CONFIRMED`; 409 `COUNTRY_NOT_SERVED`, `FULFILMENT_NOT_POSSIBLE`, `ORDERING_PAUSED`, `REQUEST_IN_PROGRESS`, `RESERVATION_LIMIT_REACHED`, `SHOP_CLOSED`, `SHOP_NOT_OPEN`, `UNPAID_LIMIT_REACHED`; 422 `IDEMPOTENCY_KEY_REUSED`; 503 `SELLING_STOPPED`.
       operationId: orderPlace
       parameters:
-      - in: header
+      - description: "The time to wait for the order's outcome, in seconds, such as\
+          \ `wait=5`; at most 30."
+        in: header
         name: Prefer
         required: false
         schema:
           type: string
-      - description: A repeated request with the same key has no second effect.
+      - description: A unique key that makes the request safe to retry.
         in: header
         name: Idempotency-Key
         schema:
@@ -6384,19 +6699,22 @@ paths:
   /api/orders/changes:
     get:
       description: |-
-        Without a cursor, the feed begins with all orders. `size` is at most 100. A cursor gets `CURSOR_INVALIDATED` after a restore of the database. `docs/integrations.md` says how a program follows the feed.
+        Returns the orders that changed since a cursor. Fails with `CURSOR_INVALIDATED` after a database restore. See `docs/integrations.md` for how to consume the feed.
 
         **Roles:** `CELLAR`, `SUPPORT`, `ACCOUNTING`, `ADMIN`.
 
         **Problem codes:** 410 `CURSOR_INVALIDATED`.
       operationId: changedOrderChanges
       parameters:
-      - in: query
+      - description: The cursor from the previous response; omit or leave empty to
+          start with all orders.
+        in: query
         name: cursor
         required: false
         schema:
           type: string
-      - in: query
+      - description: The maximum number of orders to return.
+        in: query
         name: size
         required: false
         schema:
@@ -6414,7 +6732,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: List the orders that have changed since a cursor
+      summary: List order changes
       tags:
       - ChangedOrder
       x-problem-codes:
@@ -6427,23 +6745,22 @@ paths:
   /api/orders/{id}:
     get:
       description: |-
-        A customer can read only their own orders. `docs/http-api.md` explains the statuses.
+        Customers can retrieve only their own orders. See `docs/http-api.md` for the order statuses.
 
-        - Until stock is reserved, the lines have no names, and their prices are 0. `name` and `nameKo` are the wine's `title` and `titleKo` at that moment.
-        - If a wine is sold in cases, its line has `packSize`, which is the number of bottles in a case. Its `quantity` and `unitPrice` then refer to whole cases.
-        - `shownPrice` is the unit price that the customer saw, and is present only if the price has risen. A line's `discount` is its share of the coupon's discount.
-        - Cancelled and refunded bottles are removed from `lines`, and `total` is the cost of the remaining ones. Once that has happened to a paid bottle, `bought` lists the `quantity` that was paid for of each wine, and how much of it was `refunded`. An order that has ended keeps its last `lines`.
-        - An order that has left the shop keeps its status when all its bottles or all its money are refunded, and gets `refunded: true`.
-        - With a `hold`, the order is not sent or handed over.
-        - Only the order's customer sees `pickupCode`. `postalCode` is empty if the address has no postal code.
-        - An order has `directPayment` once an offline payment is chosen. Only staff get its `entries`, and `inDoubt: true` while the audit names the order.
+        - Until stock is reserved, lines have no names and their prices are 0. `name` and `nameKo` are snapshots of the wine's `title` and `titleKo` at reservation.
+        - For a wine sold by the case, `packSize` is the number of bottles per case, and `quantity` and `unitPrice` refer to cases.
+        - Cancelled and refunded items are removed from `lines` and `total`. If they were paid for, `bought` lists each wine's original `quantity` and `refunded` units. An ended order keeps its last `lines`.
+        - A shipped or collected order keeps its status when all its items or its full amount are refunded, and gets `refunded: true`.
+        - An order with a `hold` cannot be shipped or collected.
+        - Only the order's customer sees `pickupCode`. Only staff see `entries` and `inDoubt` in `directPayment`.
 
         **Roles:** `CUSTOMER`, `CELLAR`, `SUPPORT`, `ACCOUNTING`, `ADMIN`.
 
         **Problem codes:** 404 `ORDER_NOT_FOUND`.
       operationId: orderOne
       parameters:
-      - in: path
+      - description: The order ID.
+        in: path
         name: id
         required: true
         schema:
@@ -6458,7 +6775,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Get an order
+      summary: Retrieve an order
       tags:
       - Order
       x-problem-codes:
@@ -6472,12 +6789,13 @@ paths:
   /api/orders/{id}/actions:
     get:
       description: |-
-        These are the last 200 changes by staff and API keys, newest first.
+        Returns the last 200 changes made by staff and API keys, newest first.
 
         **Roles:** `CELLAR`, `SUPPORT`, `ACCOUNTING`, `ADMIN`.
       operationId: staffActionActions
       parameters:
-      - in: path
+      - description: The order ID.
+        in: path
         name: id
         required: true
         schema:
@@ -6494,7 +6812,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: List who has changed an order
+      summary: List staff actions on an order
       tags:
       - StaffAction
       x-roles:
@@ -6505,19 +6823,20 @@ paths:
   /api/orders/{id}/address:
     put:
       description: |-
-        The order's customer or staff can change the address while the order is `RESERVED`, `NOTPAYED` or `PREPARING`, and is not packed. The price does not change. If the order is paid, the customer gets a mail.
+        The order's customer or staff can update the address while the order is `RESERVED`, `NOTPAYED` or `PREPARING`, until it is packed. The price is unchanged. For a paid order, the customer is notified by email.
 
-        - `FULFILMENT_NOT_POSSIBLE` is the answer for a pick-up.
-        - `FULFILMENT_MISSING` means that the customer has not chosen a fulfilment. Staff can give such an order an address once it is paid.
-        - `COUNTRY_FIXED` is the answer if the customer changes the country of a paid order, or moves it to a place with another VAT.
-        - `DELIVERY_ZONE_FIXED` is the answer if the customer moves a paid order or its box to a dearer zone, or if an unpaid order would change its zone, which `PUT /api/orders/{id}/fulfilment` can do.
+        - `FULFILMENT_NOT_POSSIBLE`: the order is for pick-up.
+        - `FULFILMENT_MISSING`: the customer has not chosen a fulfilment method. Staff can add an address once the order is paid.
+        - `COUNTRY_FIXED`: a customer cannot change a paid order's country or VAT treatment.
+        - `DELIVERY_ZONE_FIXED`: a customer cannot move a paid order or its box to a more expensive zone, and an unpaid order can change zones only through `PUT /api/orders/{id}/fulfilment`.
 
         **Roles:** `CUSTOMER`, `CELLAR`, `SUPPORT`, `ADMIN`.
 
         **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `ORDER_NOT_FOUND`; 409 `COUNTRY_FIXED`, `COUNTRY_NOT_SERVED`, `DELIVERY_ZONE_FIXED`, `FULFILMENT_MISSING`, `FULFILMENT_NOT_POSSIBLE`, `ORDER_PACKED`, `WRONG_STATUS`.
       operationId: fulfilmentChangeAddress
       parameters:
-      - in: path
+      - description: The order ID.
+        in: path
         name: id
         required: true
         schema:
@@ -6538,7 +6857,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Change the address of an order
+      summary: Update an order's delivery address
       tags:
       - Fulfilment
       x-problem-codes:
@@ -6559,14 +6878,15 @@ paths:
   /api/orders/{id}/billing-address:
     put:
       description: |-
-        Without one, an invoice goes to the delivery address, or else to the member's name. An invoice that is already issued is mended by a credit note and a new invoice. A customer can do that twice within 30 days of the first invoice, and the role SUPPORT at any time. An order that gets no invoice, or whose invoice is fully credited, gets `BILLING_ADDRESS_FIXED`. The same address changes nothing.
+        By default, invoices use the delivery address, or otherwise the customer's name. An issued invoice is corrected with a credit note and a new invoice. Customers can do this twice within 30 days of the first invoice, and `SUPPORT` at any time. Resending the same address has no effect. Fails with `BILLING_ADDRESS_FIXED` if the order gets no invoice or its invoice is fully credited.
 
         **Roles:** `CUSTOMER`, `SUPPORT`, `ADMIN`.
 
         **Problem codes:** 404 `ORDER_NOT_FOUND`; 409 `BILLING_ADDRESS_FIXED`.
       operationId: orderInvoicePutBillingAddress
       parameters:
-      - in: path
+      - description: The order ID.
+        in: path
         name: id
         required: true
         schema:
@@ -6587,7 +6907,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Give or change the billing address of an order
+      summary: Set an order's billing address
       tags:
       - OrderInvoice
       x-problem-codes:
@@ -6600,14 +6920,15 @@ paths:
   /api/orders/{id}/box:
     get:
       description: |-
-        The order's customer and staff can read them. The orders in `apart` are unpaid, on hold, or were sent at another time. A box is `full` with ten orders, including those that have ended, and nothing can then be added to it.
+        Returns the other orders in the box. Available to the order's customer and to staff. A box is `full` at ten orders, including ended ones, and then accepts no more.
 
         **Roles:** `CUSTOMER`, `CELLAR`, `SUPPORT`, `ACCOUNTING`, `ADMIN`.
 
         **Problem codes:** 404 `ORDER_NOT_FOUND`.
       operationId: fulfilmentFind
       parameters:
-      - in: path
+      - description: The order ID.
+        in: path
         name: id
         required: true
         schema:
@@ -6622,7 +6943,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: List the other orders in an order's box
+      summary: Retrieve an order's box
       tags:
       - Fulfilment
       x-problem-codes:
@@ -6635,18 +6956,21 @@ paths:
       - ADMIN
     put:
       description: |-
-        Both orders belong to the caller. The unpaid order gets the address of the paid order `orderId`, and both have that id as their `boxId`. Delivery is priced for the whole box: the added order pays only an increase, and if its payment makes the box free, the delivery that was paid is refunded. `PUT /api/orders/{id}/fulfilment` takes it out again.
+        Combines the caller's unpaid order with their paid order `orderId` for shipping. The unpaid order takes the paid order's address, and both get that order's ID as `boxId`. Delivery is priced per box: the added order pays only the increase, and if its payment qualifies the box for free delivery, the earlier delivery charge is refunded. `PUT /api/orders/{id}/fulfilment` removes the order from the box.
 
-        The answer is `BOX_CLOSED` unless the other order is to be sent, was priced for delivery to its present zone, and is neither packed, on hold nor itself added. It is `COUNTRY_NOT_SERVED` if the shop no longer delivers there, and `FULFILMENT_NOT_POSSIBLE` if too little would be left to pay.
+        Address changes, packing, shipment and delivery then apply to the whole box. The customer cannot cancel the original order while an added order is paid.
 
-        The address, packing, shipment and delivery of one order then apply to the whole box. While an added order is paid, the customer cannot cancel the order to which it was added.
+        - `BOX_CLOSED`: the paid order is not awaiting shipment, was not priced for its current zone, or is packed, on hold or itself an added order.
+        - `COUNTRY_NOT_SERVED`: the shop no longer delivers to the address.
+        - `FULFILMENT_NOT_POSSIBLE`: the remaining total would be too small to charge.
 
         **Roles:** `CUSTOMER`.
 
         **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `ORDER_NOT_FOUND`; 409 `BOX_CLOSED`, `COUNTRY_NOT_SERVED`, `FULFILMENT_NOT_POSSIBLE`, `WRONG_STATUS`.
       operationId: fulfilmentAdd
       parameters:
-      - in: path
+      - description: The unpaid order's ID.
+        in: path
         name: id
         required: true
         schema:
@@ -6667,7 +6991,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Add an unpaid order to a paid one that is not packed yet
+      summary: Add an order to a box
       tags:
       - Fulfilment
       x-problem-codes:
@@ -6682,24 +7006,31 @@ paths:
   /api/orders/{id}/cancellation:
     post:
       description: |-
-        The order's customer or `SUPPORT` can cancel. The answer has the order, even if it was already cancelled, and any payment is returned. If the customer cancels an added order and the rest of its box loses free delivery, that cost is kept back, and appears as `keptForBox`. A `message` from staff is mailed to the customer, and appears in the order as `cancellationMessage`. Their `reason` appears as `cancellationNote`, which only staff can read.
+        Cancels the order, refunds any payment and returns the order, even if it was already cancelled. Available to the order's customer and `SUPPORT`. If a customer cancels an added order and the rest of its box loses free delivery, that cost is withheld as `keptForBox`. A staff `message` is emailed to the customer and stored as `cancellationMessage`. A staff `reason` is stored as the internal `cancellationNote`.
 
-        With `lines`, the call is a partial cancellation, and only then does it use an `Idempotency-Key`. An unpaid order's total falls. For a paid order, the price of these bottles less their share of the discount is refunded, and `reason` and `message` belong to that refund. When staff cancel lines, the order keeps its coupon and its free delivery. When the customer does, the rest is checked again against the minimum amounts for both, and loses each benefit whose minimum it no longer reaches.
+        **Partial cancellation.** Send `lines` to cancel only some items; `Idempotency-Key` applies only in this case. An unpaid order's total is reduced. A paid order is refunded the items' price less their share of the discount, and `reason` and `message` are stored on the refund. If staff cancel items, the order keeps its coupon and free delivery. If the customer does, it loses each benefit whose minimum it no longer meets.
 
-        The answer is `NOT_CANCELLABLE` once the order is `SHIPPING` or `COLLECTED`, if it has ended in another way, while a payment takes longer than 4 s, and for the customer once it is packed. A partial cancellation also gets it if the rest would cost too little to be charged or more than was paid, or if the customer would keep fewer than the order's `minimumBottles`.
+        Fails with `NOT_CANCELLABLE` if:
+
+        - The order has been shipped or collected, or has ended for another reason.
+        - A payment is still in progress after 4 s.
+        - The caller is the customer and the order is packed.
+        - The remaining items would cost too little to charge, or more than was paid.
+        - The customer would keep fewer than `minimumBottles`.
 
         **Roles:** `CUSTOMER`, `CELLAR`, `SUPPORT`, `ADMIN`.
 
         **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `ORDER_NOT_FOUND`; 409 `NOT_CANCELLABLE`, `REQUEST_IN_PROGRESS`; 422 `IDEMPOTENCY_KEY_REUSED`.
       operationId: cancellationCancel
       parameters:
-      - in: path
+      - description: The order ID.
+        in: path
         name: id
         required: true
         schema:
           type: string
           format: uuid
-      - description: A repeated request with the same key has no second effect.
+      - description: A unique key that makes the request safe to retry.
         in: header
         name: Idempotency-Key
         schema:
@@ -6724,7 +7055,7 @@ paths:
           description: Accepted
         default:
           $ref: "#/components/responses/Problem"
-      summary: "Cancel an order, or some of its bottles"
+      summary: Cancel an order
       tags:
       - Cancellation
       x-problem-codes:
@@ -6741,14 +7072,15 @@ paths:
   /api/orders/{id}/clearance:
     post:
       description: |-
-        The call ends the hold `REVIEW`, and can be repeated. The order is compared with others again only if its address or phone number changes. No member of staff can clear an own order.
+        Releases the `REVIEW` hold; other holds remain. The request is idempotent. The order is checked again only if its address or phone number changes. Staff cannot approve their own orders.
 
         **Roles:** `SUPPORT`, `ADMIN`.
 
         **Problem codes:** 403 `CONFLICT_OF_INTEREST`, `OWN_ORDER`; 404 `ORDER_NOT_FOUND`.
       operationId: reviewClear
       parameters:
-      - in: path
+      - description: The order ID.
+        in: path
         name: id
         required: true
         schema:
@@ -6759,7 +7091,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
-      summary: Let an order go that is held for review
+      summary: Approve an order held for review
       tags:
       - Review
       x-problem-codes:
@@ -6772,16 +7104,17 @@ paths:
   /api/orders/{id}/collection:
     post:
       description: |-
-        The order becomes `COLLECTED`, and names the member of staff who handed it over. After 5 wrong codes, the answer is 429 for 10 minutes.
+        Sets the order to `COLLECTED` and records the staff member who handed it over. After 5 incorrect codes, returns 429 for 10 minutes.
 
-        An order that is paid at pick-up takes the `payment`, and need not have been `READY`. A wrong code or amount records nothing. After a 503 the money may be recorded: keep the bottles, and repeat the call. `STOCK_LOST` means that the order has ended since its money was recorded.
+        For an order payable at pick-up, include `payment`; the order need not be `READY`. An incorrect code or amount records nothing. Hand over the bottles only after a 200 response. After a 503, the payment may have been recorded, so retry the request. `STOCK_LOST` means that the order ended after its payment was recorded.
 
         **Roles:** `CELLAR`, `ADMIN`.
 
         **Problem codes:** 403 `OWN_ORDER`; 404 `ORDER_NOT_FOUND`; 409 `AMOUNT_DIFFERS`, `CONTENTS_CHANGED`, `FULFILMENT_NOT_POSSIBLE`, `NO_DIRECT_PAYMENT`, `ORDER_ON_HOLD`, `REPLACEMENT_NOT_PAID_FOR`, `SHIPPING_STOPPED`, `STOCK_LOST`, `TOO_MANY_ENTRIES`, `WRONG_STATUS`; 422 `WRONG_CODE`.
       operationId: fulfilmentCollect
       parameters:
-      - in: path
+      - description: The order ID.
+        in: path
         name: id
         required: true
         schema:
@@ -6802,7 +7135,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Hand an order over in a store
+      summary: Mark an order as collected
       tags:
       - Fulfilment
       x-problem-codes:
@@ -6825,14 +7158,15 @@ paths:
   /api/orders/{id}/deadline:
     put:
       description: |-
-        The order has to be `NOTPAYED` or `READY`, and gets a later `paymentDueAt` or `pickup.collectBy`. `until` is at most 90 days ahead, and a deadline never moves back. An unpaid order whose customer has not confirmed the e-mail address gets `CUSTOMER_NOT_CONFIRMED`, or 503 if user-service cannot tell.
+        Extends `paymentDueAt` on a `NOTPAYED` order, or `pickup.collectBy` on a `READY` order, even if other customers are waiting for the wine. A deadline can only move later, to at most 90 days ahead. For an unpaid order, fails with `CUSTOMER_NOT_CONFIRMED` if the customer's email address is unconfirmed, or 503 if user-service cannot check it.
 
         **Roles:** `CELLAR`, `SUPPORT`, `ADMIN`.
 
         **Problem codes:** 403 `CONFLICT_OF_INTEREST`, `OWN_ORDER`; 404 `ORDER_NOT_FOUND`; 409 `CUSTOMER_NOT_CONFIRMED`, `EXTENSION_LIMIT_REACHED`, `OTHERS_WAIT`, `WRONG_STATUS`.
       operationId: paymentExtensionMoveDeadline
       parameters:
-      - in: path
+      - description: The order ID.
+        in: path
         name: id
         required: true
         schema:
@@ -6853,7 +7187,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Give a customer more time to pay or to collect
+      summary: Extend an order's deadline
       tags:
       - PaymentExtension
       x-problem-codes:
@@ -6871,14 +7205,15 @@ paths:
   /api/orders/{id}/delivery:
     delete:
       description: |-
-        This undoes a step that was recorded by mistake. The order is `SHIPPING` again.
+        Reverts an order that was marked as delivered by mistake to `SHIPPING`.
 
         **Roles:** `CELLAR`, `ADMIN`.
 
         **Problem codes:** 403 `OWN_ORDER`; 404 `ORDER_NOT_FOUND`; 409 `WRONG_STATUS`.
       operationId: fulfilmentWithdrawDelivery
       parameters:
-      - in: path
+      - description: The order ID.
+        in: path
         name: id
         required: true
         schema:
@@ -6893,7 +7228,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Withdraw the delivery of an order that has not arrived
+      summary: Mark an order as not delivered
       tags:
       - Fulfilment
       x-problem-codes:
@@ -6905,14 +7240,15 @@ paths:
       - ADMIN
     post:
       description: |-
-        The order has to be `SHIPPING`, and becomes `DELIVERED`. Its time for withdrawals begins.
+        Moves the order from `SHIPPING` to `DELIVERED` and starts its return period.
 
         **Roles:** `CELLAR`, `ADMIN`.
 
         **Problem codes:** 403 `OWN_ORDER`; 404 `ORDER_NOT_FOUND`; 409 `WRONG_STATUS`.
       operationId: fulfilmentDeliver
       parameters:
-      - in: path
+      - description: The order ID.
+        in: path
         name: id
         required: true
         schema:
@@ -6927,7 +7263,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Record that an order has arrived
+      summary: Mark an order as delivered
       tags:
       - Fulfilment
       x-problem-codes:
@@ -6940,14 +7276,15 @@ paths:
   /api/orders/{id}/fulfilment:
     put:
       description: |-
-        Only the order's customer can choose, and only until its payment has begun. The answer has the new delivery cost. An order that was added to a box is taken out of it.
+        Selects pick-up or delivery, and returns the order with its new delivery cost. Only the order's customer can do this, and only before payment starts. An order that was added to a box is removed from it.
 
         **Roles:** `CUSTOMER`.
 
         **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `ORDER_NOT_FOUND`; 409 `COUNTRY_NOT_SERVED`, `FULFILMENT_NOT_POSSIBLE`, `WRONG_STATUS`.
       operationId: fulfilmentChoose
       parameters:
-      - in: path
+      - description: The order ID.
+        in: path
         name: id
         required: true
         schema:
@@ -6968,7 +7305,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Choose pick-up or delivery for an unpaid order
+      summary: Set an order's fulfilment method
       tags:
       - Fulfilment
       x-problem-codes:
@@ -6982,14 +7319,15 @@ paths:
   /api/orders/{id}/invoices:
     get:
       description: |-
-        They can be read by the order's customer, and by the roles SUPPORT and ACCOUNTING. A document is issued some seconds after its payment or refund, and later during a release; `pending` is true until then.
+        Returns the invoices, credit notes and billing address. Available to the order's customer and to the `SUPPORT` and `ACCOUNTING` roles. Documents are issued asynchronously, a few seconds after a payment or refund (longer during a release); `pending` is true until then.
 
         **Roles:** `CUSTOMER`, `SUPPORT`, `ACCOUNTING`, `ADMIN`.
 
         **Problem codes:** 404 `ORDER_NOT_FOUND`.
       operationId: orderInvoiceFind
       parameters:
-      - in: path
+      - description: The order ID.
+        in: path
         name: id
         required: true
         schema:
@@ -7004,7 +7342,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: "Get an order's invoices, credit notes and billing address"
+      summary: List an order's invoices
       tags:
       - OrderInvoice
       x-problem-codes:
@@ -7017,14 +7355,17 @@ paths:
   /api/orders/{id}/money-entries:
     post:
       description: |-
-        The client makes the UUID `id`, and the same one again has no effect. The answer has the order, after up to 5 s if it is `PAYING`. An order can have 50 entries. `AMOUNT_DIFFERS` has `expected`, and means that the amount received is not `missing` and `acceptDifference` is not true, or that more than `surplus` is given back.
+        Records an offline payment or repayment. The order is paid once its entries cover the total; any excess, or a payment for an ended order, is a surplus. The client-generated `id` makes the request idempotent. Returns the order, waiting up to 5 s while it is `PAYING`. An order can have up to 50 entries.
+
+        Fails with `AMOUNT_DIFFERS` and the `expected` amount if a payment differs from `missing` without `acceptDifference`, or if a repayment exceeds `surplus`.
 
         **Roles:** `CELLAR`, `SUPPORT`, `ADMIN`.
 
         **Problem codes:** 403 `OWN_ORDER`; 404 `ORDER_NOT_FOUND`; 409 `AMOUNT_DIFFERS`, `FULFILMENT_NOT_POSSIBLE`, `NO_DIRECT_PAYMENT`, `TOO_MANY_ENTRIES`, `WRONG_STATUS`.
       operationId: moneyEntryRecord
       parameters:
-      - in: path
+      - description: The order ID.
+        in: path
         name: id
         required: true
         schema:
@@ -7045,7 +7386,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Record money that was received or given back
+      summary: Create a payment entry
       tags:
       - MoneyEntry
       x-problem-codes:
@@ -7063,20 +7404,22 @@ paths:
   /api/orders/{id}/money-entries/{entryId}:
     delete:
       description: |-
-        The entry no longer counts. A paid order that then lacks money is `NOTPAYED` again, with a new `paymentDueAt`. If it has left the shop, shares a box or has a refund, it keeps its status, and has the `hold` `UNPAID`.
+        Reverses a mistaken entry. If this leaves a paid order underpaid, it reverts to `NOTPAYED` with a new `paymentDueAt`. An order that has been shipped or collected, shares a box or has a refund keeps its status and gets an `UNPAID` hold instead.
 
         **Roles:** `CELLAR`, `SUPPORT`, `ADMIN`.
 
         **Problem codes:** 403 `CONFLICT_OF_INTEREST`, `OWN_ORDER`; 404 `MONEY_ENTRY_NOT_FOUND`, `ORDER_NOT_FOUND`; 409 `FULFILMENT_NOT_POSSIBLE`, `WRONG_STATUS`.
       operationId: moneyEntryWithdraw
       parameters:
-      - in: path
+      - description: The order ID.
+        in: path
         name: id
         required: true
         schema:
           type: string
           format: uuid
-      - in: path
+      - description: The payment entry ID.
+        in: path
         name: entryId
         required: true
         schema:
@@ -7091,7 +7434,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Withdraw an entry of money that was a mistake
+      summary: Void a payment entry
       tags:
       - MoneyEntry
       x-problem-codes:
@@ -7108,14 +7451,15 @@ paths:
   /api/orders/{id}/packing:
     delete:
       description: |-
-        The order loses `packedAt`, so its address can change again.
+        Clears `packedAt` and unlocks the address.
 
         **Roles:** `CELLAR`, `ADMIN`.
 
         **Problem codes:** 403 `OWN_ORDER`; 404 `ORDER_NOT_FOUND`; 409 `WRONG_STATUS`.
       operationId: fulfilmentUnpack
       parameters:
-      - in: path
+      - description: The order ID.
+        in: path
         name: id
         required: true
         schema:
@@ -7130,7 +7474,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Mark an order as not packed
+      summary: Mark an order as unpacked
       tags:
       - Fulfilment
       x-problem-codes:
@@ -7142,14 +7486,15 @@ paths:
       - ADMIN
     post:
       description: |-
-        The order gets `packedAt`, after which its address cannot change. The call also confirms changed contents, even of an order for pick-up.
+        Sets `packedAt` and locks the address, so the address in the response is safe to print on the label. Also acknowledges changed contents, including for pick-up orders.
 
         **Roles:** `CELLAR`, `ADMIN`.
 
         **Problem codes:** 403 `OWN_ORDER`; 404 `ORDER_NOT_FOUND`; 409 `FULFILMENT_MISSING`, `FULFILMENT_NOT_POSSIBLE`, `ORDER_ON_HOLD`, `WRONG_STATUS`.
       operationId: fulfilmentPack
       parameters:
-      - in: path
+      - description: The order ID.
+        in: path
         name: id
         required: true
         schema:
@@ -7180,21 +7525,22 @@ paths:
   /api/orders/{id}/payment:
     post:
       description: |-
-        Only the order's customer can pay. The answer is 200 with the order in `PREPARING`, or 202 with the order in `PAYING` if committing the stock and taking the money last longer than 5 s. After 402 and 503, the customer may try again. A refusal that is about the order includes its `orderStatus`.
+        Only the order's customer can pay. Returns 200 with a `PREPARING` order, or 202 with a `PAYING` order if committing stock and capturing the payment take longer than 5 s. The customer can retry after a 402 or 503. Errors about the order include `orderStatus`.
 
-        - `PAYMENT_DECLINED` has `noMoneyMoved: true` if the provider has confirmed that nothing was charged.
-        - `PAYMENT_ACTION_REQUIRED` has the `url` at which the customer has to confirm the payment first.
-        - `TOTAL_ROSE` changes nothing, and means that the total is higher than `shownTotal`, the amount that the customer agreed to.
-        - `FULFILMENT_MISSING` means that the shop only delivers, and the order has no address.
-        - `PAYMENTS_NOT_SET_UP` means that the shop has no payment provider.
-        - `SERVICE_UNAVAILABLE` has `behindOtherPayments: true` if the request has waited 5 s behind other payments, or while another order of its box is `PAYING`.
+        - `PAYMENT_DECLINED`: includes `noMoneyMoved: true` if the provider confirmed that nothing was charged.
+        - `PAYMENT_ACTION_REQUIRED`: the customer must first confirm the payment at `url`.
+        - `TOTAL_ROSE`: the total exceeds `shownTotal`. Nothing is changed.
+        - `FULFILMENT_MISSING`: the shop offers only delivery, and the order has no address.
+        - `PAYMENTS_NOT_SET_UP`: no payment provider is configured.
+        - `SERVICE_UNAVAILABLE`: includes `behindOtherPayments: true` if the request queued behind other payments for 5 s, or another order in its box is `PAYING`.
 
         **Roles:** `CUSTOMER`.
 
         **Problem codes:** 402 `PAYMENT_ACTION_REQUIRED`, `PAYMENT_DECLINED`; 403 `CONFLICT_OF_INTEREST`; 404 `ORDER_NOT_FOUND`; 409 `FULFILMENT_MISSING`, `FULFILMENT_NOT_POSSIBLE`, `NOT_PAYABLE`, `PAYMENTS_NOT_SET_UP`, `TOTAL_ROSE`, `WAY_NOT_OFFERED`; 410 `PAYMENT_WINDOW_CLOSED`; 503 `PAYMENT_UNAVAILABLE`, `SELLING_STOPPED`.
       operationId: paymentPay
       parameters:
-      - in: path
+      - description: The order ID.
+        in: path
         name: id
         required: true
         schema:
@@ -7272,14 +7618,15 @@ paths:
   /api/orders/{id}/payment-extensions:
     post:
       description: |-
-        The customer's order gets a `paymentDueAt` that is one payment window later, even if that is at night. An order can be extended ten times. The answer is `OTHERS_WAIT` while the wine has backorders, and for orders of sale events. It is 503 if product-service has not answered within 5 s; the deadline then moves when its answer arrives.
+        Extends `paymentDueAt` on the caller's order by one payment window, even if the new deadline falls at night. Allowed ten times per order, and requires a confirmed email address. Fails with `OTHERS_WAIT` if the wine has backorders or the order belongs to a sale. Returns 503 if product-service does not respond within 5 s; the deadline is then extended when it does.
 
         **Roles:** `CUSTOMER`.
 
         **Problem codes:** 403 `CONFLICT_OF_INTEREST`, `EMAIL_NOT_CONFIRMED`; 404 `ORDER_NOT_FOUND`; 409 `EXTENSION_LIMIT_REACHED`, `OTHERS_WAIT`, `WRONG_STATUS`.
       operationId: paymentExtensionExtend
       parameters:
-      - in: path
+      - description: The order ID.
+        in: path
         name: id
         required: true
         schema:
@@ -7294,7 +7641,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Ask for more time to pay
+      summary: Request a payment extension
       tags:
       - PaymentExtension
       x-problem-codes:
@@ -7309,16 +7656,17 @@ paths:
   /api/orders/{id}/payment-sessions:
     post:
       description: |-
-        Only the order's customer can pay. `fulfilment` is the body of `PUT /api/orders/{id}/fulfilment`, and is checked and stored in the same way before the amount is fixed. It stays stored after `PAYMENT_UNAVAILABLE`.
+        Starts a payment with the provider. Only the order's customer can pay. `fulfilment` is validated and saved as in `PUT /api/orders/{id}/fulfilment` before the amount is fixed, and stays saved after `PAYMENT_UNAVAILABLE`.
 
-        The browser goes to `url` to pay. If the provider needs a script, `url` is `/pay/{id}`, and `parameters` are for that script. The browser returns to `/orders/{id}?paymentKey=…&amount=…`, and `paymentKey` is the `token` for `POST /api/orders/{id}/payment`.
+        Redirect the browser to `url`. If the provider uses a checkout script, `url` is `/pay/{id}` and `parameters` configures the script. The browser returns to `/orders/{id}?paymentKey=…&amount=…`; send `paymentKey` as `token` to `POST /api/orders/{id}/payment`. The order total is charged, regardless of the amount in the return URL.
 
         **Roles:** `CUSTOMER`.
 
         **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `ORDER_NOT_FOUND`; 409 `COUNTRY_NOT_SERVED`, `FULFILMENT_MISSING`, `FULFILMENT_NOT_POSSIBLE`, `NOT_PAYABLE`, `PAYMENTS_NOT_SET_UP`, `TOTAL_ROSE`, `WAY_NOT_OFFERED`; 410 `PAYMENT_WINDOW_CLOSED`; 503 `PAYMENT_UNAVAILABLE`, `SELLING_STOPPED`.
       operationId: paymentStart
       parameters:
-      - in: path
+      - description: The order ID.
+        in: path
         name: id
         required: true
         schema:
@@ -7338,7 +7686,7 @@ paths:
           description: Created
         default:
           $ref: "#/components/responses/Problem"
-      summary: Begin a payment at the provider's page
+      summary: Create a payment session
       tags:
       - Payment
       x-problem-codes:
@@ -7359,14 +7707,15 @@ paths:
   /api/orders/{id}/quotes:
     post:
       description: |-
-        Nothing changes. The order's customer learns what cancelling or returning these bottles would do, and staff learn what refunding them would do. `shortfall` is what the rest would cost beyond what was paid.
+        Calculates the effect of removing items without changing the order. The order's customer gets the amounts for a cancellation or return, and staff get those for a refund.
 
         **Roles:** `CUSTOMER`, `CELLAR`, `SUPPORT`, `ADMIN`.
 
         **Problem codes:** 404 `ORDER_NOT_FOUND`.
       operationId: quoteQuote
       parameters:
-      - in: path
+      - description: The order ID.
+        in: path
         name: id
         required: true
         schema:
@@ -7387,7 +7736,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Get what an order would cost without some of its bottles
+      summary: Preview a cancellation or refund
       tags:
       - Quote
       x-problem-codes:
@@ -7400,14 +7749,15 @@ paths:
   /api/orders/{id}/readiness:
     delete:
       description: |-
-        This undoes a step that was recorded by mistake. The order is `PREPARING` again. Its pick-up code becomes invalid, and the customer gets a mail about that.
+        Reverts the order to `PREPARING`, invalidates its pick-up code, and notifies the customer by email.
 
         **Roles:** `CELLAR`, `ADMIN`.
 
         **Problem codes:** 403 `OWN_ORDER`; 404 `ORDER_NOT_FOUND`; 409 `WRONG_STATUS`.
       operationId: fulfilmentWithdrawReadiness
       parameters:
-      - in: path
+      - description: The order ID.
+        in: path
         name: id
         required: true
         schema:
@@ -7422,7 +7772,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Withdraw the readiness of an order that is not ready
+      summary: Mark an order as not ready
       tags:
       - Fulfilment
       x-problem-codes:
@@ -7434,14 +7784,15 @@ paths:
       - ADMIN
     post:
       description: |-
-        The order becomes `READY`, and the customer gets a pick-up code. `POST /api/orders/{id}/shipment` explains the problem codes.
+        Sets the order to `READY` and issues a pick-up code to the customer. See `POST /api/orders/{id}/shipment` for the error codes.
 
         **Roles:** `CELLAR`, `ADMIN`.
 
         **Problem codes:** 403 `OWN_ORDER`; 404 `ORDER_NOT_FOUND`; 409 `CONTENTS_CHANGED`, `FULFILMENT_NOT_POSSIBLE`, `ORDER_ON_HOLD`, `REPLACEMENT_NOT_PAID_FOR`, `SHIPPING_STOPPED`, `WRONG_STATUS`.
       operationId: fulfilmentReady
       parameters:
-      - in: path
+      - description: The order ID.
+        in: path
         name: id
         required: true
         schema:
@@ -7479,20 +7830,25 @@ paths:
   /api/orders/{id}/refunds:
     get:
       description: |-
-        The order's customer and staff get the refunds that were made while the order continued. `all=true` adds the refund that was made when it ended. `status` is `PENDING` until the customer has the money, and becomes `PENDING` again if a refund fails later. `state` gives the reason, as `docs/payments.md` explains, and `settlement` says how staff paid the refund by another method. The refunds of an offline payment are `DUE` until staff record their settlement, or `SET_OFF` if money was missing.
+        Returns the refunds issued while the order was active. Available to the order's customer and to staff.
+
+        `status` is `PENDING` until the customer is repaid, and reverts to `PENDING` if the refund fails later. `state` gives the detail; see `docs/payments.md`. Refunds of offline payments are `DUE` until staff settle them, or `SET_OFF` if offset against an unpaid balance.
 
         **Roles:** `CUSTOMER`, `CELLAR`, `SUPPORT`, `ACCOUNTING`, `ADMIN`.
 
         **Problem codes:** 404 `ORDER_NOT_FOUND`.
       operationId: refundRefunds
       parameters:
-      - in: path
+      - description: The order ID.
+        in: path
         name: id
         required: true
         schema:
           type: string
           format: uuid
-      - in: query
+      - description: Whether to include the refund of the remaining balance when the
+          order ended.
+        in: query
         name: all
         required: false
         schema:
@@ -7509,7 +7865,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: List the refunds of an order
+      summary: List an order's refunds
       tags:
       - Refund
       x-problem-codes:
@@ -7522,26 +7878,27 @@ paths:
       - ADMIN
     post:
       description: |-
-        The refund is `PENDING` or `REFUNDED`, and its `delivery` is the part of the amount that is for the delivery. Only staff can read `reason`, and the customer gets `message`. The answer is `NOT_REFUNDABLE` if nothing was paid or the payment is disputed.
+        Refunds items or an amount. The new refund is `PENDING` or `REFUNDED`. Fails with `NOT_REFUNDABLE` if the order is unpaid or its payment is disputed.
 
-        Without `amount`, the refund is what the lines cost, plus the delivery cost if they are the last ones of their box. Without `lines`, the refund lowers the price of the wine `forProductId`, of the delivery with `forDelivery: true`, or else of the whole order. Such an amount stays with the bottles that are kept, so it lowers a later refund only if these cost less.
+        Without `amount`, the refund is the cost of `lines`, plus delivery if they are the last items in their box. Without `lines`, it reduces the price of the wine `forProductId`, of delivery (`forDelivery: true`), or otherwise of the whole order. That reduction stays with the items kept, so it lowers a later refund only if they cost less than the reduction.
 
-        Bottles that the customer is giving back are refunded first, which settles their withdrawal; `besideWithdrawals: true` says that the lines refer to other bottles. `returnReason` is the reason of a withdrawal, and applies to all lines. Without it, bottles that are being given back have the customer's reason, and others are the shop's fault. An `amount` that covers the lines in full also makes them the shop's fault.
+        Items in open returns are refunded first, which settles those returns, unless `besideWithdrawals` is true. `returnReason` applies to all lines. By default, returned items keep the customer's reason and others count as the shop's fault. An `amount` that covers the lines in full also counts as the shop's fault.
 
-        An order that has not left ends with its last lines, and is refunded in full. With `CHANGED_MIND`, the delivery that the rest of its box needs is kept back as `keptForBox`.
+        Refunding the last items of an unfulfilled order ends it with a full refund. With `CHANGED_MIND`, the delivery cost for the rest of its box is withheld as `keptForBox`.
 
         **Roles:** `SUPPORT`, `ADMIN`.
 
         **Problem codes:** 403 `CONFLICT_OF_INTEREST`, `OWN_ORDER`; 404 `ORDER_NOT_FOUND`; 409 `NOT_REFUNDABLE`, `REQUEST_IN_PROGRESS`; 422 `IDEMPOTENCY_KEY_REUSED`, `REFUND_TOO_LARGE`.
       operationId: refundRefund
       parameters:
-      - in: path
+      - description: The order ID.
+        in: path
         name: id
         required: true
         schema:
           type: string
           format: uuid
-      - description: A repeated request with the same key has no second effect.
+      - description: A unique key that makes the request safe to retry.
         in: header
         name: Idempotency-Key
         schema:
@@ -7570,7 +7927,7 @@ paths:
           description: Created
         default:
           $ref: "#/components/responses/Problem"
-      summary: Refund bottles or an amount
+      summary: Create a refund
       tags:
       - Refund
       x-problem-codes:
@@ -7587,16 +7944,18 @@ paths:
   /api/orders/{id}/reinstatement:
     post:
       description: |-
-        The answer comes after up to 5 s, and is a new order that has the wines, prices and money of the lapsed one. Read its `status`, because the saga can refuse it. `directPayment.reinstatedAs` and `reinstates` link the two, and a repeated call answers with the same order.
+        After a late payment, creates a new order with the expired order's wines, prices and payments, using only uncommitted stock. Waits up to 5 s; check the new order's `status`, because the saga can reject it. `directPayment.reinstatedAs` and `reinstates` link the two orders. The request is idempotent, and a rejected request records nothing.
 
-        A refusal records nothing. A wine that is off sale causes `NO_STOCK_TO_REINSTATE`, too. The answer is `NOT_REINSTATABLE` if the order has not lapsed within the last 30 days, is on hold or is not covered by its money, if the stock cannot be looked up, or if its customer's account is deleted or blocked.
+        - `NO_STOCK_TO_REINSTATE`: a wine is out of stock or off sale.
+        - `NOT_REINSTATABLE`: the order did not expire in the last 30 days, is on hold or is underpaid; the stock lookup failed; or the customer's account is deleted or blocked.
 
         **Roles:** `CELLAR`, `SUPPORT`, `ADMIN`.
 
         **Problem codes:** 403 `CONFLICT_OF_INTEREST`, `OWN_ORDER`; 404 `ORDER_NOT_FOUND`; 409 `NOT_REINSTATABLE`, `NO_STOCK_TO_REINSTATE`; 503 `SELLING_STOPPED`.
       operationId: reinstatementReinstate
       parameters:
-      - in: path
+      - description: The order ID.
+        in: path
         name: id
         required: true
         schema:
@@ -7617,7 +7976,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Fill a lapsed order whose money has come late
+      summary: Reinstate an expired order
       tags:
       - Reinstatement
       x-problem-codes:
@@ -7634,14 +7993,15 @@ paths:
   /api/orders/{id}/replacements:
     get:
       description: |-
-        Each replacement is an order that names this one in `replaces`.
+        Returns the orders that reference this order in `replaces`.
 
         **Roles:** `CELLAR`, `SUPPORT`, `ACCOUNTING`, `ADMIN`.
 
         **Problem codes:** 404 `ORDER_NOT_FOUND`.
       operationId: replacementReplacements
       parameters:
-      - in: path
+      - description: The order ID.
+        in: path
         name: id
         required: true
         schema:
@@ -7658,7 +8018,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: List the replacements of an order
+      summary: List an order's replacements
       tags:
       - Replacement
       x-problem-codes:
@@ -7670,20 +8030,24 @@ paths:
       - ADMIN
     post:
       description: |-
-        The answer is a new order that costs nothing, goes to the same place, and names this order in `replaces`. It is `NOT_REPLACEABLE` if the order has not left the shop or is on hold, or if the bottles are refunded, being returned or being replaced. `NO_STOCK_TO_REPLACE` has `productId` and `available`, the units that are free of orders, backorders and sales.
+        Creates a free order to the same destination, linked by `replaces`. Its stock is reserved asynchronously.
+
+        - `NOT_REPLACEABLE`: the order has not been shipped or collected or is on hold, or the items are refunded, being returned or being replaced.
+        - `NO_STOCK_TO_REPLACE`: stock of `productId` is insufficient. `available` counts the units not committed to orders, backorders or sales.
 
         **Roles:** `SUPPORT`, `ADMIN`.
 
         **Problem codes:** 403 `CONFLICT_OF_INTEREST`, `OWN_ORDER`; 404 `ORDER_NOT_FOUND`; 409 `NOT_REPLACEABLE`, `NO_STOCK_TO_REPLACE`, `REQUEST_IN_PROGRESS`; 422 `IDEMPOTENCY_KEY_REUSED`.
       operationId: replacementPlace
       parameters:
-      - in: path
+      - description: The order ID.
+        in: path
         name: id
         required: true
         schema:
           type: string
           format: uuid
-      - description: A repeated request with the same key has no second effect.
+      - description: A unique key that makes the request safe to retry.
         in: header
         name: Idempotency-Key
         schema:
@@ -7705,7 +8069,7 @@ paths:
           description: Accepted
         default:
           $ref: "#/components/responses/Problem"
-      summary: Send bottles of an order again at no charge
+      summary: Create a replacement
       tags:
       - Replacement
       x-problem-codes:
@@ -7722,14 +8086,15 @@ paths:
   /api/orders/{id}/shipment:
     delete:
       description: |-
-        This is possible until the order is delivered or refunded. The order is `PREPARING` again.
+        Reverts an order that was marked as shipped by mistake to `PREPARING`. Allowed until the order is delivered or refunded.
 
         **Roles:** `CELLAR`, `ADMIN`.
 
         **Problem codes:** 403 `OWN_ORDER`; 404 `ORDER_NOT_FOUND`; 409 `FULFILMENT_NOT_POSSIBLE`, `WRONG_STATUS`.
       operationId: fulfilmentWithdraw
       parameters:
-      - in: path
+      - description: The order ID.
+        in: path
         name: id
         required: true
         schema:
@@ -7744,7 +8109,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Withdraw a shipment that did not leave
+      summary: Cancel a shipment
       tags:
       - Fulfilment
       x-problem-codes:
@@ -7757,20 +8122,21 @@ paths:
       - ADMIN
     post:
       description: |-
-        Each tracking number stands for one parcel. If one field contains several numbers of at least nine characters, it is split into those numbers. Until the order is delivered or refunded, another call with all numbers corrects the shipment or adds parcels, and sends a new mail. Shipping a box takes unpaid orders out of it, and they get their own delivery costs again.
+        Records one parcel per tracking number. A field containing several numbers of at least nine characters is split. Until the order is delivered or refunded, resend the full list to correct the shipment or add parcels; the customer gets a new email. Shipping a box removes its unpaid orders and restores their own delivery costs.
 
-        - `ADDRESS_CHANGED` means that the address was changed after the payment, and the order is not packed.
-        - `CONTENTS_CHANGED` means that bottles were cancelled or refunded after the payment, and the order was not packed since.
-        - `BOX_NOT_PACKED` is the answer for a box until it is packed, and while one of its orders is `PAYING`.
-        - `REPLACEMENT_NOT_PAID_FOR` is the answer for a replacement of bottles that were refunded since, or whose payment is disputed.
-        - `TRACKING_NUMBER_IN_USE` needs `refuseUsedNumbers: true`. It has the `orderId` of an order for another customer or address that was sent under one of the numbers within 90 days.
+        - `ADDRESS_CHANGED`: the address changed after payment, and the order is not packed.
+        - `CONTENTS_CHANGED`: items were cancelled or refunded after payment, and the order has not been packed since.
+        - `BOX_NOT_PACKED`: the box is not packed, or one of its orders is `PAYING`.
+        - `REPLACEMENT_NOT_PAID_FOR`: the items being replaced have since been refunded, or their payment is disputed.
+        - `TRACKING_NUMBER_IN_USE` (only with `refuseUsedNumbers: true`): order `orderId`, for another customer or address, used one of the numbers in the last 90 days.
 
         **Roles:** `CELLAR`, `ADMIN`.
 
         **Problem codes:** 403 `OWN_ORDER`; 404 `ORDER_NOT_FOUND`; 409 `ADDRESS_CHANGED`, `BOX_NOT_PACKED`, `CONTENTS_CHANGED`, `FULFILMENT_NOT_POSSIBLE`, `ORDER_ON_HOLD`, `REPLACEMENT_NOT_PAID_FOR`, `SHIPPING_STOPPED`, `TRACKING_NUMBER_IN_USE`, `WRONG_STATUS`.
       operationId: fulfilmentShip
       parameters:
-      - in: path
+      - description: The order ID.
+        in: path
         name: id
         required: true
         schema:
@@ -7794,7 +8160,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Record or correct the shipment of an order
+      summary: Create or update a shipment
       tags:
       - Fulfilment
       x-problem-codes:
@@ -7815,22 +8181,23 @@ paths:
   /api/orders/{id}/timeline:
     get:
       description: |-
-        A customer can read only the timelines of their own orders. The `code` of an entry says what happened, and its `data` has the values of that time, such as `{"amount": 55000}` for `PAYMENT_CAPTURED`. Amounts are in minor units. The order says what is due now.
-
-        `detail` is the entry as a sentence. It is in `language` if the shop offers that, and otherwise in the member's language or in that of `Accept-Language`.
+        Customers can access only their own orders. Each entry has a `code` and a `data` snapshot, such as `{"amount": 55000}` for `PAYMENT_CAPTURED`. Amounts are in minor units; retrieve the order for the amount currently due. `detail` is a localised description of the entry.
 
         **Roles:** `CUSTOMER`, `CELLAR`, `SUPPORT`, `ACCOUNTING`, `ADMIN`.
 
         **Problem codes:** 404 `ORDER_NOT_FOUND`.
       operationId: timelineTimeline
       parameters:
-      - in: path
+      - description: The order ID.
+        in: path
         name: id
         required: true
         schema:
           type: string
           format: uuid
-      - in: query
+      - description: "The language of `detail`, if the shop offers it; falls back\
+          \ to the user's language or `Accept-Language`."
+        in: query
         name: language
         required: false
         schema:
@@ -7846,7 +8213,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Get the timeline of an order
+      summary: Retrieve an order's timeline
       tags:
       - Timeline
       x-problem-codes:
@@ -7860,16 +8227,17 @@ paths:
   /api/orders/{id}/way-to-pay:
     put:
       description: |-
-        The order's customer or `SUPPORT` chooses an offline payment, `AT_PICKUP` or `TRANSFER`, and the order stays `NOTPAYED`. With `AT_PICKUP` the customer gets `pickupCode`, and the order cannot be sent. Groups and limits do not bind `SUPPORT`. After five choices, the answer is `WAY_NOT_OFFERED`.
+        The order's customer or `SUPPORT` selects `AT_PICKUP` or `TRANSFER`, and the order stays `NOTPAYED`. With `AT_PICKUP`, the customer gets a `pickupCode` and the order cannot be shipped. Group restrictions and limits do not apply to `SUPPORT`. After five selections, fails with `WAY_NOT_OFFERED`.
 
-        Only the first choice moves `paymentDueAt`, and extensions are refused afterwards. The answer is 503 until the stock is held for longer. That choice needs a confirmed e-mail address: without one, the customer gets `EMAIL_NOT_CONFIRMED`, and `SUPPORT` gets `CUSTOMER_NOT_CONFIRMED`.
+        Only the first selection moves `paymentDueAt`, and later extension requests are rejected. Returns 503 until the stock reservation has been extended. The first selection requires a confirmed email address; otherwise the customer gets `EMAIL_NOT_CONFIRMED` and `SUPPORT` gets `CUSTOMER_NOT_CONFIRMED`.
 
         **Roles:** `CUSTOMER`, `CELLAR`, `SUPPORT`, `ADMIN`.
 
         **Problem codes:** 403 `CONFLICT_OF_INTEREST`, `EMAIL_NOT_CONFIRMED`; 404 `ORDER_NOT_FOUND`; 409 `COUNTRY_NOT_SERVED`, `CUSTOMER_NOT_CONFIRMED`, `FULFILMENT_MISSING`, `FULFILMENT_NOT_POSSIBLE`, `NOT_PAYABLE`, `ORDERING_PAUSED`, `RESERVATION_LIMIT_REACHED`, `SHOP_CLOSED`, `TOTAL_ROSE`, `UNPAID_LIMIT_REACHED`, `WAY_NOT_OFFERED`; 410 `PAYMENT_WINDOW_CLOSED`; 503 `PAYMENT_UNAVAILABLE`, `SELLING_STOPPED`.
       operationId: directPaymentChoose
       parameters:
-      - in: path
+      - description: The order ID.
+        in: path
         name: id
         required: true
         schema:
@@ -7890,7 +8258,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Choose to pay at pick-up or by transfer
+      summary: Select an offline payment method
       tags:
       - DirectPayment
       x-problem-codes:
@@ -7919,16 +8287,17 @@ paths:
   /api/orders/{id}/ways-to-pay:
     get:
       description: |-
-        These are the payment methods that the shop and the order's sale offer to its customer, with the time to pay in each. Paying with any other method gets `WAY_NOT_OFFERED` with `ways`.
+        Returns the methods that the shop and the order's sale offer to the customer, with their payment windows. Using any other method fails with `WAY_NOT_OFFERED` and the allowed `ways`.
 
-        `account` and `reference` are present if a transfer is offered or was chosen. The customer quotes `reference` with the transfer. It is a creditor reference (ISO 11649), or in won the order's number. While the order awaits a transfer of euros to an IBAN, `qrCode` has a payment QR code (EPC) for the `amount` that is left to pay. Its `image` is an SVG as a data URI. Ask again whenever the order has changed.
+        If bank transfer is offered or selected, the response includes the `account` and the `reference` to quote: an ISO 11649 creditor reference, or the order number for payments in won. While the order awaits a euro transfer to an IBAN, `qrCode` is an EPC QR code for the outstanding balance. Fetch it again whenever the order changes.
 
         **Roles:** `CUSTOMER`.
 
         **Problem codes:** 404 `ORDER_NOT_FOUND`.
       operationId: orderWaysList
       parameters:
-      - in: path
+      - description: The order ID.
+        in: path
         name: id
         required: true
         schema:
@@ -7943,7 +8312,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: List the payment methods that the caller may use for an order
+      summary: List an order's payment methods
       tags:
       - OrderWays
       x-problem-codes:
@@ -7953,14 +8322,15 @@ paths:
   /api/orders/{id}/withdrawals:
     get:
       description: |-
-        The order's customer and staff can read them. `until` is the deadline for further withdrawals.
+        Available to the order's customer and to staff. `until` is the deadline for new returns.
 
         **Roles:** `CUSTOMER`, `CELLAR`, `SUPPORT`, `ACCOUNTING`, `ADMIN`.
 
         **Problem codes:** 404 `ORDER_NOT_FOUND`.
       operationId: withdrawalOfOrder
       parameters:
-      - in: path
+      - description: The order ID.
+        in: path
         name: id
         required: true
         schema:
@@ -7975,7 +8345,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: List the returns of an order
+      summary: List an order's returns
       tags:
       - Withdrawal
       x-problem-codes:
@@ -7988,14 +8358,15 @@ paths:
       - ADMIN
     post:
       description: |-
-        The order's customer asks to return wine that was shipped or collected. `reason` is `CHANGED_MIND` (the default), or one of the shop's faults: `DAMAGED`, `FAULTY` and `WRONG_WINE`. There is no deadline until the delivery is recorded. A mail confirms the withdrawal with its date and time.
+        Lets the order's customer return shipped or collected wine. `reason` defaults to `CHANGED_MIND`; `DAMAGED`, `FAULTY` and `WRONG_WINE` count as the shop's fault. No deadline applies until delivery is recorded. A confirmation email states the date and time of the withdrawal.
 
         **Roles:** `CUSTOMER`.
 
         **Problem codes:** 403 `CONFLICT_OF_INTEREST`; 404 `NOT_FOUND`; 409 `NOT_WITHDRAWABLE`.
       operationId: withdrawalRequest
       parameters:
-      - in: path
+      - description: The order ID.
+        in: path
         name: id
         required: true
         schema:
@@ -8016,7 +8387,7 @@ paths:
           description: Created
         default:
           $ref: "#/components/responses/Problem"
-      summary: Announce that bottles are given back
+      summary: Request a return
       tags:
       - Withdrawal
       x-problem-codes:
@@ -8028,12 +8399,14 @@ paths:
   /api/payments/differences:
     get:
       description: |-
-        `id` is the id of the order. A difference is listed until it is settled.
+        Returns the payments that differ from the provider's ledger, until they are resolved. `id` is the order ID.
 
         **Roles:** `SUPPORT`, `ACCOUNTING`, `ADMIN`.
       operationId: paymentDifferenceList
       parameters:
-      - in: query
+      - description: "The zero-based page number, counted from `after` if given; defaults\
+          \ to 0."
+        in: query
         name: page
         required: false
         schema:
@@ -8041,7 +8414,8 @@ paths:
           format: int32
           maximum: 100000
           minimum: 0
-      - in: query
+      - description: "The page size, at most 100; defaults to 20."
+        in: query
         name: size
         required: false
         schema:
@@ -8049,7 +8423,9 @@ paths:
           format: int32
           maximum: 100
           minimum: 1
-      - in: query
+      - description: "The pagination cursor: the ID of the item after which the page\
+          \ starts."
+        in: query
         name: after
         required: false
         schema:
@@ -8066,7 +8442,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: List the payments that differ from the provider's ledger
+      summary: List payment discrepancies
       tags:
       - PaymentDifference
       x-roles:
@@ -8076,18 +8452,21 @@ paths:
   /api/payments/disputes:
     get:
       description: |-
-        The call lists the open disputes with the nearest deadline first or, with `orderId`, all disputes of that order.
+        Returns open payment disputes, earliest deadline first, or all disputes for one order.
 
         **Roles:** `SUPPORT`, `ACCOUNTING`, `ADMIN`.
       operationId: disputeList
       parameters:
-      - in: query
+      - description: "The order ID to filter by, which also includes resolved disputes."
+        in: query
         name: orderId
         required: false
         schema:
           type: string
           format: uuid
-      - in: query
+      - description: "The zero-based page number, counted from `after` if given; defaults\
+          \ to 0."
+        in: query
         name: page
         required: false
         schema:
@@ -8095,7 +8474,8 @@ paths:
           format: int32
           maximum: 100000
           minimum: 0
-      - in: query
+      - description: "The page size, at most 100; defaults to 20."
+        in: query
         name: size
         required: false
         schema:
@@ -8103,7 +8483,9 @@ paths:
           format: int32
           maximum: 100
           minimum: 1
-      - in: query
+      - description: "The pagination cursor: the ID of the item after which the page\
+          \ starts."
+        in: query
         name: after
         required: false
         schema:
@@ -8120,7 +8502,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: List disputed payments
+      summary: List disputes
       tags:
       - Dispute
       x-roles:
@@ -8130,14 +8512,15 @@ paths:
   /api/payments/disputes/{orderId}/decision:
     post:
       description: |-
-        This records `LOST` or `CLOSED` if the provider does not report the decision.
+        Records the bank's decision as `LOST` or `CLOSED`, for providers that do not report it.
 
         **Roles:** `SUPPORT`, `ADMIN`.
 
         **Problem codes:** 403 `OWN_ORDER`; 409 `NOT_DISPUTED`.
       operationId: disputeDecide
       parameters:
-      - in: path
+      - description: The disputed order's ID.
+        in: path
         name: orderId
         required: true
         schema:
@@ -8154,7 +8537,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
-      summary: Record the bank's decision about a dispute
+      summary: Record a dispute's outcome
       tags:
       - Dispute
       x-problem-codes:
@@ -8166,9 +8549,9 @@ paths:
   /api/payments/notifications:
     post:
       description: |-
-        The request has no token. A webhook with a wrong signature changes nothing. After a 503, the provider sends it again.
+        Authenticated by signature instead of an access token. A webhook with an invalid signature has no effect. The provider retries after a 503.
 
-        **Roles:** none; the call needs no token.
+        **Roles:** none; no authentication is required.
 
         **Problem codes:** 401 `BAD_SIGNATURE`; 503 `PAYMENT_UNAVAILABLE`.
       operationId: paymentNotificationReceive
@@ -8184,7 +8567,7 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
       security: []
-      summary: Receive a signed webhook of the payment provider
+      summary: Receive a payment provider webhook
       tags:
       - PaymentNotification
       x-problem-codes:
@@ -8193,12 +8576,13 @@ paths:
   /api/payments/refunds:
     get:
       description: |-
-        The oldest refund comes first.
+        Returns the refunds that customers have not yet received, oldest first.
 
         **Roles:** `SUPPORT`, `ACCOUNTING`, `ADMIN`.
       operationId: openRefundList
       parameters:
-      - in: query
+      - description: The refund state to filter by.
+        in: query
         name: state
         required: false
         schema:
@@ -8213,7 +8597,9 @@ paths:
           - SETTLED
           - SET_OFF
           - CHARGED_BACK
-      - in: query
+      - description: "The zero-based page number, counted from `after` if given; defaults\
+          \ to 0."
+        in: query
         name: page
         required: false
         schema:
@@ -8221,7 +8607,8 @@ paths:
           format: int32
           maximum: 100000
           minimum: 0
-      - in: query
+      - description: "The page size, at most 100; defaults to 20."
+        in: query
         name: size
         required: false
         schema:
@@ -8229,7 +8616,9 @@ paths:
           format: int32
           maximum: 100
           minimum: 1
-      - in: query
+      - description: "The pagination cursor: the ID of the item after which the page\
+          \ starts."
+        in: query
         name: after
         required: false
         schema:
@@ -8246,7 +8635,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: List the refunds that customers wait for
+      summary: List pending refunds
       tags:
       - OpenRefund
       x-roles:
@@ -8256,14 +8645,15 @@ paths:
   /api/payments/refunds/{id}/retry:
     post:
       description: |-
-        The provider is asked once more, and the answer has the refund.
+        Resubmits the refund to the payment provider, and returns the refund.
 
         **Roles:** `SUPPORT`, `ADMIN`.
 
         **Problem codes:** 403 `OWN_ORDER`; 404 `REFUND_NOT_FOUND`; 409 `REFUND_NOT_FAILED`.
       operationId: openRefundRetry
       parameters:
-      - in: path
+      - description: The refund ID.
+        in: path
         name: id
         required: true
         schema:
@@ -8278,7 +8668,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Ask the provider for a failed refund again
+      summary: Retry a failed refund
       tags:
       - OpenRefund
       x-problem-codes:
@@ -8291,14 +8681,15 @@ paths:
   /api/payments/refunds/{id}/settlement:
     post:
       description: |-
-        The refund has to be `FAILED` or `DUE`. The customer can read the text of `settlement`.
+        Records that staff paid a `FAILED` or `DUE` refund by another method. The customer is notified, and can see the `settlement` text.
 
         **Roles:** `SUPPORT`, `ADMIN`.
 
         **Problem codes:** 403 `OWN_ORDER`; 404 `REFUND_NOT_FOUND`; 409 `REFUND_NOT_FAILED`.
       operationId: openRefundSettle
       parameters:
-      - in: path
+      - description: The refund ID.
+        in: path
         name: id
         required: true
         schema:
@@ -8319,7 +8710,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Record that staff have paid a refund in another way
+      summary: Settle a refund manually
       tags:
       - OpenRefund
       x-problem-codes:
@@ -8332,12 +8723,14 @@ paths:
   /api/payments/second-payments:
     get:
       description: |-
-        `state` is `REFUNDING`, `REFUNDED`, or `FAILED` if staff have to refund the charge at the provider.
+        Returns online charges for orders that were paid at pick-up or by bank transfer. These are refunded automatically; if `state` is `FAILED`, staff must refund the charge at the provider.
 
         **Roles:** `SUPPORT`, `ACCOUNTING`, `ADMIN`.
       operationId: secondPaymentList
       parameters:
-      - in: query
+      - description: "The zero-based page number, counted from `after` if given; defaults\
+          \ to 0."
+        in: query
         name: page
         required: false
         schema:
@@ -8345,7 +8738,8 @@ paths:
           format: int32
           maximum: 100000
           minimum: 0
-      - in: query
+      - description: "The page size, at most 100; defaults to 20."
+        in: query
         name: size
         required: false
         schema:
@@ -8353,7 +8747,9 @@ paths:
           format: int32
           maximum: 100
           minimum: 1
-      - in: query
+      - description: "The pagination cursor: the ID of the item after which the page\
+          \ starts."
+        in: query
         name: after
         required: false
         schema:
@@ -8370,7 +8766,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: List the online charges of orders that were paid at pick-up or by transfer
+      summary: List duplicate payments
       tags:
       - SecondPayment
       x-roles:
@@ -8380,18 +8776,20 @@ paths:
   /api/payments/statement:
     get:
       description: |-
-        The workbook covers at most a year. It lists each payment, refund, refund that staff paid, and chargeback on the day that its money moved, with net, VAT, gross, the country of the delivery address and the payment method. It also has their sums, their lines, and the money that staff have recorded. A paid order whose country or rate has changed has a reversal and a rebooking on that day.
+        Returns a workbook covering up to a year. It lists each payment, refund, manual refund and chargeback by transaction date, with net, VAT, gross, delivery country and payment method. It also includes totals, line items and offline payment entries. A change to a paid order's country or VAT rate appears as a reversal and a rebooking on the day of the change.
 
         **Roles:** `SUPPORT`, `ACCOUNTING`, `ADMIN`.
       operationId: statementStatement
       parameters:
-      - in: query
+      - description: "The first day of the period, in the shop's time zone."
+        in: query
         name: from
         required: true
         schema:
           type: string
           format: date
-      - in: query
+      - description: "The last day of the period, in the shop's time zone."
+        in: query
         name: until
         required: true
         schema:
@@ -8407,7 +8805,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Download the statement of payments and refunds
+      summary: Export the payment statement
       tags:
       - Statement
       x-roles:
@@ -8417,12 +8815,13 @@ paths:
   /api/pickups:
     get:
       description: |-
-        These orders are `READY`, or are paid at pick-up. The answer is 429 after 60 codes in 10 minutes.
+        Returns matching orders that are `READY` or payable at pick-up. Rate limited to 60 codes in 10 minutes (429).
 
         **Roles:** `CELLAR`, `ADMIN`.
       operationId: fulfilmentUnder
       parameters:
-      - in: query
+      - description: The pick-up code presented by the customer.
+        in: query
         name: code
         required: true
         schema:
@@ -8440,7 +8839,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Find the orders that wait under a pick-up code
+      summary: Find orders by pick-up code
       tags:
       - Fulfilment
       x-roles:
@@ -8449,12 +8848,14 @@ paths:
   /api/price-changes:
     get:
       description: |-
-        The list has the changes that were applied in the last 365 days, the latest first. It has no previews.
+        Returns changes applied in the last 365 days, newest first. Previews are excluded.
 
         **Roles:** `ADMIN`.
       operationId: priceChangeList
       parameters:
-      - in: query
+      - description: "The zero-based page number, counted from `after` if given; defaults\
+          \ to 0."
+        in: query
         name: page
         required: false
         schema:
@@ -8462,7 +8863,8 @@ paths:
           format: int32
           maximum: 100000
           minimum: 0
-      - in: query
+      - description: "The page size, at most 100; defaults to 20."
+        in: query
         name: size
         required: false
         schema:
@@ -8470,7 +8872,9 @@ paths:
           format: int32
           maximum: 100
           minimum: 1
-      - in: query
+      - description: "The pagination cursor: the ID of the item after which the page\
+          \ starts."
+        in: query
         name: after
         required: false
         schema:
@@ -8487,27 +8891,27 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: List the changes of many prices
+      summary: List bulk price changes
       tags:
       - PriceChange
       x-roles:
       - ADMIN
     post:
       description: |-
-        The call stores the old and the new price of up to 6,000 wines, in any status, and changes none of them. The preview is kept for 7 days.
+        Calculates new prices for up to 6,000 products in any status, without applying them. The preview is kept for 7 days.
 
         - The `rule` has either `percent` or `amount`, which is negative to lower prices. Amounts are in minor units.
         - A case changes by `amount` for each of its bottles, unless `perBottle` is false.
-        - Each new price is rounded to the nearest multiple of `roundTo`, plus `ending`: 100 and 90 give prices such as 24.90. By default they are 1 and 0. Rounding never moves a price in the other direction than the rule.
+        - Each new price is rounded to the nearest multiple of `roundTo`, plus `ending`: 100 and 90 give prices such as 24.90. By default they are 1 and 0. Rounding never moves a price against the rule's direction.
 
-        `changed` counts the prices that would change, and `leftOut` the other wines.
+        `changed` counts the prices that would change, and `leftOut` the skipped products.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `PRODUCT_NOT_FOUND`; 409 `REQUEST_IN_PROGRESS`; 422 `IDEMPOTENCY_KEY_REUSED`.
       operationId: priceChangePreview
       parameters:
-      - description: A repeated request with the same key has no second effect.
+      - description: A unique key that makes the request safe to retry.
         in: header
         name: Idempotency-Key
         schema:
@@ -8529,7 +8933,7 @@ paths:
           description: Created
         default:
           $ref: "#/components/responses/Problem"
-      summary: Preview a change of many prices
+      summary: Preview a bulk price change
       tags:
       - PriceChange
       x-problem-codes:
@@ -8541,14 +8945,15 @@ paths:
   /api/price-changes/{id}:
     get:
       description: |-
-        `createdBy`, `appliedBy` and `undoneBy` name the members of staff. Of the `changed` prices, `undone` have their former value again, and `kept` could not get it.
+        Of the `changed` prices, `undone` counts those restored by an undo and `kept` those that could not be restored.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `PRICE_CHANGE_NOT_FOUND`.
       operationId: priceChangeOne
       parameters:
-      - in: path
+      - description: The price change ID.
+        in: path
         name: id
         required: true
         schema:
@@ -8563,7 +8968,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Get a change of many prices
+      summary: Retrieve a bulk price change
       tags:
       - PriceChange
       x-problem-codes:
@@ -8573,16 +8978,17 @@ paths:
   /api/price-changes/{id}/application:
     post:
       description: |-
-        Each wine that still has the price and the size of the preview gets its new price, all at the same moment. A repeated call changes nothing, even after an undo.
+        Atomically reprices every product whose price and size still match the preview. A retry has no effect, even after an undo.
 
-        The prices take effect like that of `PATCH /api/products/{id}`. Orders and open sale events keep their prices, and a cut is shown with `priceBefore`.
+        As with `PATCH /api/products/{id}`, orders and open sale events keep their prices, and `priceBefore` shows a price cut.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `PRICE_CHANGE_NOT_FOUND`.
       operationId: priceChangeApply
       parameters:
-      - in: path
+      - description: The price change ID.
+        in: path
         name: id
         required: true
         schema:
@@ -8597,7 +9003,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Apply the prices of a preview
+      summary: Apply a bulk price change
       tags:
       - PriceChange
       x-problem-codes:
@@ -8607,26 +9013,29 @@ paths:
   /api/price-changes/{id}/lines:
     get:
       description: |-
-        The wines that were kept or left out come first, and then the largest changes in percent. `currentPrice` and `status` are absent if the wine was deleted. `inSale` says that a planned or open sale event has the wine. The `outcome` is one of these:
+        Kept and skipped products come first, followed by the largest percentage changes. `currentPrice` and `status` are absent if the wine was deleted. `inSale` is true if the product is in a scheduled or open sale event. The `outcome` is one of these:
 
-        - `PLANNED`, `APPLIED` and `UNDONE`: the wine follows the change.
-        - `UNCHANGED`: the change is too small for its rounding.
-        - `TOO_LOW` and `TOO_HIGH`: the price would be zero or less, or more than a wine can cost.
-        - `CHANGED_MEANWHILE`: the wine got another price or size, or was deleted, after the preview. The change has left it out.
-        - `KEPT`: the same happened after the change, so the undo has left it out.
+        - `PLANNED`, `APPLIED` and `UNDONE`: the line has the same status as the price change.
+        - `UNCHANGED`: the change is lost in rounding.
+        - `TOO_LOW` and `TOO_HIGH`: the price would be zero or less, or above the maximum.
+        - `CHANGED_MEANWHILE`: skipped, because the product was repriced, resized or deleted after the preview.
+        - `KEPT`: the same happened after the change, so the undo skipped it.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `PRICE_CHANGE_NOT_FOUND`.
       operationId: priceChangeLines
       parameters:
-      - in: path
+      - description: The price change ID.
+        in: path
         name: id
         required: true
         schema:
           type: string
           format: uuid
-      - in: query
+      - description: "The zero-based page number, counted from `after` if given; defaults\
+          \ to 0."
+        in: query
         name: page
         required: false
         schema:
@@ -8634,7 +9043,8 @@ paths:
           format: int32
           maximum: 100000
           minimum: 0
-      - in: query
+      - description: "The page size, at most 100; defaults to 20."
+        in: query
         name: size
         required: false
         schema:
@@ -8642,7 +9052,9 @@ paths:
           format: int32
           maximum: 100
           minimum: 1
-      - in: query
+      - description: "The pagination cursor: the ID of the item after which the page\
+          \ starts."
+        in: query
         name: after
         required: false
         schema:
@@ -8659,7 +9071,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: List the old and new prices of a change
+      summary: List a price change's lines
       tags:
       - PriceChange
       x-problem-codes:
@@ -8669,14 +9081,15 @@ paths:
   /api/price-changes/{id}/reversal:
     post:
       description: |-
-        Each wine that still has the price that the change gave it, and the same size, gets its former price. The others are `KEPT`, and a further call tries only these again. The undone prices still count for `priceBefore`, because customers could buy at them.
+        Restores the previous price of every product whose price and size are unchanged since. The rest are `KEPT`, and a retry attempts only those. Undone prices still count towards `priceBefore`, because customers could buy at them.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `PRICE_CHANGE_NOT_FOUND`; 409 `PRICE_CHANGE_NOT_APPLIED`.
       operationId: priceChangeUndo
       parameters:
-      - in: path
+      - description: The price change ID.
+        in: path
         name: id
         required: true
         schema:
@@ -8691,7 +9104,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Undo a change of many prices
+      summary: Undo a bulk price change
       tags:
       - PriceChange
       x-problem-codes:
@@ -8702,31 +9115,32 @@ paths:
   /api/products:
     get:
       description: |-
-        `country` is a country's name in English, Korean or French, or its ISO code. `region` and `grape` can be in these languages too; a region also matches the regions within it, and a grape also matches its synonyms. `producer` is a wine's `producer` or `producerKo`. `vintage` is a year, or `NV`. `status` lists statuses with commas, and is `PUBLISHED` by default; only staff find wines in another status. `variantsOf` is the id of a wine, and finds its other sizes and vintages: the wines with the same producer, name, type and region.
+        `country` is a country's name in English, Korean or French, or its ISO code. `region` and `grape` can be in these languages too; a region also matches the regions within it, and a grape also matches its synonyms. `producer` is a wine's `producer` or `producerKo`. `vintage` is a year, or `NV`. `status` is comma-separated and defaults to `PUBLISHED`; only staff find wines in another status. `variantsOf` is a product ID, and finds its other sizes and vintages: the wines with the same producer, name, type and region.
 
         `sort` is `name`, `nameKo`, `price`, `vintage`, `newest`, `featured` (featured wines first, then the newest) or `available` (fewest first). Put `-` before it or `,desc` after it to reverse the order. Without `sort`, the best match comes first.
 
-        Each word of `q` has to match a wine's name, producer, region, country, type, grapes, vintage, food pairings or critics, in English, Korean or French. If no wine matches, descriptions and tasting notes are searched too. Accents, capitals, punctuation, spaces and different Korean spellings of one sound (샤또, 샤토) make no difference. A wine is also found by the larger regions that contain its own (Pauillac by `bordeaux`), by the synonyms of its grapes (Shiraz by `syrah`), and by usual abbreviations such as `cab sav`, `CdP`, `NZ`, `St` and `GSM`. These phrases in `q` are filters:
+        Each word of `q` must match a wine's name, producer, region, country, type, grapes, vintage, food pairings or critics, in English, Korean or French. If no wine matches, descriptions and tasting notes are searched too. Accents, case, punctuation, spaces and different Korean spellings of one sound (샤또, 샤토) are ignored. A wine is also found by its parent regions (Pauillac by `bordeaux`), by the synonyms of its grapes (Shiraz by `syrah`), and by common abbreviations such as `cab sav`, `CdP`, `NZ`, `St` and `GSM`. These phrases in `q` are filters:
 
         - A price: `under 30`, `up to €29.99`, `over 50k`, `between 20 and 50`, `5만원 이하`, `3만원대`, `3~5만원`. An amount is in the major unit of the shop's currency, whichever currency it names. A bare number from 1900 to 2099 is a year.
         - A size: `1.5L`, `375ml`, `75cl`, `6x750ml`.
-        - A blend of several years: `NV`, `non-vintage`, `논빈티지`.
-        - At least this score out of 100: `95+`, `95 points`, `95점 이상`.
+        - Non-vintage: `NV`, `non-vintage`, `논빈티지`.
+        - A minimum score out of 100: `95+`, `95 points`, `95점 이상`.
 
-        The field `match` of the page says how the wines were found:
+        The response's `match` field gives the match type:
 
         - `EXACT`: the wines match as described above, or nothing was found.
-        - `NEAR`: no wine has the words as typed. These wines match with one wrong letter in a word, or two in a long word. Numbers have to match exactly.
-        - `PARTIAL`: no wine has all the words, and these wines have the rarest of them. This needs `partial=true`.
+        - `NEAR`: no wine has the words as typed. These wines match with one typo in a word, or two in a long word. Numbers must match exactly.
+        - `PARTIAL`: no wine has all the words, and these wines have the rarest of them. Requires `partial=true`.
 
-        For staff, `q` also finds the wines with that `sku` or `barcode`, which come first. If no wine has the words, it finds those whose `sku` contains `q`. With `Accept: text/csv`, staff get a file of all wines.
+        For staff, `q` also finds the wines with that `sku` or `barcode`, which come first. If no wine has the words, it finds those whose `sku` contains `q`. With `Accept: text/csv`, staff can export all products.
 
-        **Roles:** none; the call needs no token.
+        **Roles:** none; no authentication is required.
 
         **Problem codes:** 403 `ADULT_CHECK_REQUIRED`.
       operationId: productSearch
       parameters:
-      - in: query
+      - description: The search query.
+        in: query
         name: q
         required: false
         schema:
@@ -8735,14 +9149,17 @@ paths:
           - "null"
           maxLength: 200
           minLength: 0
-      - in: query
+      - description: Whether to fall back to products that match only some words of
+          `q`.
+        in: query
         name: partial
         required: false
         schema:
           type:
           - boolean
           - "null"
-      - in: query
+      - description: "The country name in any language, or its ISO 3166 code."
+        in: query
         name: country
         required: false
         schema:
@@ -8751,7 +9168,8 @@ paths:
           - "null"
           maxLength: 100
           minLength: 0
-      - in: query
+      - description: "The region in any language, including its subregions."
+        in: query
         name: region
         required: false
         schema:
@@ -8760,7 +9178,8 @@ paths:
           - "null"
           maxLength: 100
           minLength: 0
-      - in: query
+      - description: "The grape variety in any language, including its synonyms."
+        in: query
         name: grape
         required: false
         schema:
@@ -8769,7 +9188,8 @@ paths:
           - "null"
           maxLength: 130
           minLength: 0
-      - in: query
+      - description: "The producer, as in a product's `producer` or `producerKo`."
+        in: query
         name: producer
         required: false
         schema:
@@ -8778,7 +9198,8 @@ paths:
           - "null"
           maxLength: 200
           minLength: 0
-      - in: query
+      - description: "A year, or `NV` for non-vintage wines."
+        in: query
         name: vintage
         required: false
         schema:
@@ -8786,7 +9207,8 @@ paths:
           - string
           - "null"
           pattern: "^(?:\\d{4}|NV)$"
-      - in: query
+      - description: "The bottle size, in millilitres."
+        in: query
         name: bottleMl
         required: false
         schema:
@@ -8795,7 +9217,8 @@ paths:
           - "null"
           format: int32
           minimum: 1
-      - in: query
+      - description: The wine type.
+        in: query
         name: type
         required: false
         schema:
@@ -8809,7 +9232,8 @@ paths:
           - SPARKLING
           - DESSERT
           - FORTIFIED
-      - in: query
+      - description: "The minimum price, in minor units of the shop's currency."
+        in: query
         name: minPrice
         required: false
         schema:
@@ -8818,7 +9242,8 @@ paths:
           - "null"
           format: int64
           minimum: 0
-      - in: query
+      - description: "The maximum price, in minor units of the shop's currency."
+        in: query
         name: maxPrice
         required: false
         schema:
@@ -8827,21 +9252,25 @@ paths:
           - "null"
           format: int64
           minimum: 0
-      - in: query
+      - description: "True for products in stock, false for products out of stock."
+        in: query
         name: available
         required: false
         schema:
           type:
           - boolean
           - "null"
-      - in: query
+      - description: "True for products on sale, false for products taken off sale."
+        in: query
         name: forSale
         required: false
         schema:
           type:
           - boolean
           - "null"
-      - in: query
+      - description: The statuses to include; defaults to `PUBLISHED`. Other statuses
+          are visible only to staff.
+        in: query
         name: status
         required: false
         schema:
@@ -8855,14 +9284,16 @@ paths:
             - PUBLISHED
             - ARCHIVED
           uniqueItems: true
-      - in: query
+      - description: "True for featured products, false for the others."
+        in: query
         name: featured
         required: false
         schema:
           type:
           - boolean
           - "null"
-      - in: query
+      - description: The ID of a product whose other sizes and vintages to return.
+        in: query
         name: variantsOf
         required: false
         schema:
@@ -8870,14 +9301,19 @@ paths:
           - string
           - "null"
           format: uuid
-      - in: query
+      - description: "The sort key: `name`, `nameKo`, `price`, `vintage`, `newest`,\
+          \ `featured` or `available`. A leading `-` or trailing `,desc` reverses\
+          \ it. Defaults to relevance with `q`, otherwise to name."
+        in: query
         name: sort
         required: false
         schema:
           type:
           - string
           - "null"
-      - in: query
+      - description: "The zero-based page number, counted from `after` if given; defaults\
+          \ to 0."
+        in: query
         name: page
         required: false
         schema:
@@ -8885,7 +9321,8 @@ paths:
           format: int32
           maximum: 100000
           minimum: 0
-      - in: query
+      - description: "The page size, at most 100; defaults to 20."
+        in: query
         name: size
         required: false
         schema:
@@ -8893,7 +9330,9 @@ paths:
           format: int32
           maximum: 100
           minimum: 1
-      - in: query
+      - description: "The pagination cursor: the ID of the item after which the page\
+          \ starts."
+        in: query
         name: after
         required: false
         schema:
@@ -8907,20 +9346,20 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/FoundProducts"
-          description: The answer is a file instead if `Accept` is text/csv.
+          description: The response is a file instead if `Accept` is text/csv.
         default:
           $ref: "#/components/responses/Problem"
       security:
       - {}
       - token: []
-      summary: Search the wines
+      summary: Search products
       tags:
       - Product
       x-problem-codes:
       - 403 ADULT_CHECK_REQUIRED
     patch:
       description: |-
-        `change` is a body of `PATCH /api/products/{id}`, and applies to at most 200 wines. If one of them is unknown or cannot be changed, no wine changes. Searches with `q` use changed texts after some seconds.
+        Applies `change`, a `PATCH /api/products/{id}` body, to up to 200 products. The update is atomic: if any product is unknown or cannot be updated, none is. Text search reflects the changes after a few seconds.
 
         **Roles:** `ADMIN`.
 
@@ -8937,7 +9376,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
-      summary: Make the same change to many wines
+      summary: Update products in bulk
       tags:
       - Product
       x-problem-codes:
@@ -8947,13 +9386,13 @@ paths:
       - ADMIN
     post:
       description: |-
-        With `forSale: false`, the wine takes no orders yet. By default `status` is `PUBLISHED`, and `featured` is false.
+        With `forSale: false`, the product does not accept orders. By default `status` is `PUBLISHED`, and `featured` is false.
 
         - `price` and the stock refer to a pack of `packSize` bottles (1 by default), each of `bottleMl` millilitres (750 by default). `nonVintage` marks a blend of several years.
-        - `sku` is the merchant's own number, and must be unique. `lwin` has 7, 11, 16 or 18 digits, which must agree with the wine's other fields. `barcode` has 8, 12, 13 or 14 digits with a right check digit, and several wines may have the same one.
-        - `abv`, `region` and `grapes` are optional. A wine without them has `null`, `""` and `[]`.
-        - `country`, `region` (with commas between its parts), `grapes` and up to 20 foods in `pairings` can be entered in either language. `nameKo`, `producerKo`, `descriptionKo` and the other fields that end in `Ko` are optional Korean texts.
-        - `tastingNote` says how the wine looks, smells and tastes. `scores` has up to 10 scores, whose `outOf` is 100 by default.
+        - `sku` must be unique. `lwin` has 7, 11, 16 or 18 digits, which must match the wine's other fields. `barcode` has 8, 12, 13 or 14 digits with a valid check digit, and need not be unique.
+        - `abv`, `region` and `grapes` are optional, and default to `null`, `""` and `[]`.
+        - `country`, `region` (comma-separated), `grapes` and up to 20 foods in `pairings` can be entered in either language. `nameKo`, `producerKo`, `descriptionKo` and the other fields that end in `Ko` are optional Korean texts.
+        - `tastingNote` describes appearance, aroma and taste. `scores` has up to 10 scores, whose `outOf` is 100 by default.
         - `allergens` and `ingredients` are optional texts. `energyKj`, `energyKcal`, `carbohydrate` and `sugars` are per 100 ml, the last two in grams.
 
         **Roles:** `ADMIN`.
@@ -8961,7 +9400,7 @@ paths:
         **Problem codes:** 409 `REQUEST_IN_PROGRESS`; 422 `IDEMPOTENCY_KEY_REUSED`.
       operationId: productAdd
       parameters:
-      - description: A repeated request with the same key has no second effect.
+      - description: A unique key that makes the request safe to retry.
         in: header
         name: Idempotency-Key
         schema:
@@ -8995,7 +9434,7 @@ paths:
           description: Created
         default:
           $ref: "#/components/responses/Problem"
-      summary: Add a wine
+      summary: Create a product
       tags:
       - Product
       x-problem-codes:
@@ -9006,9 +9445,9 @@ paths:
   /api/products/countries:
     get:
       description: |-
-        Only published wines count.
+        Returns the countries of origin of published products.
 
-        **Roles:** none; the call needs no token.
+        **Roles:** none; no authentication is required.
 
         **Problem codes:** 403 `ADULT_CHECK_REQUIRED`.
       operationId: termCountries
@@ -9024,7 +9463,7 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
       security: []
-      summary: List the countries that the shop has wines from
+      summary: List product countries
       tags:
       - Term
       x-problem-codes:
@@ -9032,14 +9471,15 @@ paths:
   /api/products/facets:
     get:
       description: |-
-        The call takes the filters of `GET /api/products`, and `of` names the filter whose choices are wanted. `wines` is the number of wines that the search finds if that filter is set to `en` or `ko`; choices without wines are left out. `find` keeps the choices that have this text in a name. `content` has the first `size` of them (20 by default, at most 100). Vintages are sorted with the youngest first, sizes with the smallest first, and all other choices with the most wines first.
+        Returns the values of the facet named in `of`, with product counts. Accepts the filters of `GET /api/products`. `wines` is the number of results when the facet is set to that value; values without results are omitted. Vintages are sorted newest first, sizes smallest first, and other facets by descending count.
 
-        **Roles:** none; the call needs no token.
+        **Roles:** none; no authentication is required.
 
         **Problem codes:** 403 `ADULT_CHECK_REQUIRED`.
       operationId: termFacet
       parameters:
-      - in: query
+      - description: The facet to list.
+        in: query
         name: of
         required: true
         schema:
@@ -9051,7 +9491,8 @@ paths:
           - PRODUCER
           - VINTAGE
           - BOTTLE_ML
-      - in: query
+      - description: The text that a value's name must contain.
+        in: query
         name: find
         required: false
         schema:
@@ -9060,7 +9501,8 @@ paths:
           - "null"
           maxLength: 100
           minLength: 0
-      - in: query
+      - description: "The maximum number of values, at most 100; defaults to 20."
+        in: query
         name: size
         required: false
         schema:
@@ -9070,7 +9512,8 @@ paths:
           format: int32
           maximum: 100
           minimum: 1
-      - in: query
+      - description: The search query.
+        in: query
         name: q
         required: false
         schema:
@@ -9079,14 +9522,17 @@ paths:
           - "null"
           maxLength: 200
           minLength: 0
-      - in: query
+      - description: Whether to fall back to products that match only some words of
+          `q`.
+        in: query
         name: partial
         required: false
         schema:
           type:
           - boolean
           - "null"
-      - in: query
+      - description: "The country name in any language, or its ISO 3166 code."
+        in: query
         name: country
         required: false
         schema:
@@ -9095,7 +9541,8 @@ paths:
           - "null"
           maxLength: 100
           minLength: 0
-      - in: query
+      - description: "The region in any language, including its subregions."
+        in: query
         name: region
         required: false
         schema:
@@ -9104,7 +9551,8 @@ paths:
           - "null"
           maxLength: 100
           minLength: 0
-      - in: query
+      - description: "The grape variety in any language, including its synonyms."
+        in: query
         name: grape
         required: false
         schema:
@@ -9113,7 +9561,8 @@ paths:
           - "null"
           maxLength: 130
           minLength: 0
-      - in: query
+      - description: "The producer, as in a product's `producer` or `producerKo`."
+        in: query
         name: producer
         required: false
         schema:
@@ -9122,7 +9571,8 @@ paths:
           - "null"
           maxLength: 200
           minLength: 0
-      - in: query
+      - description: "A year, or `NV` for non-vintage wines."
+        in: query
         name: vintage
         required: false
         schema:
@@ -9130,7 +9580,8 @@ paths:
           - string
           - "null"
           pattern: "^(?:\\d{4}|NV)$"
-      - in: query
+      - description: "The bottle size, in millilitres."
+        in: query
         name: bottleMl
         required: false
         schema:
@@ -9139,7 +9590,8 @@ paths:
           - "null"
           format: int32
           minimum: 1
-      - in: query
+      - description: The wine type.
+        in: query
         name: type
         required: false
         schema:
@@ -9153,7 +9605,8 @@ paths:
           - SPARKLING
           - DESSERT
           - FORTIFIED
-      - in: query
+      - description: "The minimum price, in minor units of the shop's currency."
+        in: query
         name: minPrice
         required: false
         schema:
@@ -9162,7 +9615,8 @@ paths:
           - "null"
           format: int64
           minimum: 0
-      - in: query
+      - description: "The maximum price, in minor units of the shop's currency."
+        in: query
         name: maxPrice
         required: false
         schema:
@@ -9171,21 +9625,25 @@ paths:
           - "null"
           format: int64
           minimum: 0
-      - in: query
+      - description: "True for products in stock, false for products out of stock."
+        in: query
         name: available
         required: false
         schema:
           type:
           - boolean
           - "null"
-      - in: query
+      - description: "True for products on sale, false for products taken off sale."
+        in: query
         name: forSale
         required: false
         schema:
           type:
           - boolean
           - "null"
-      - in: query
+      - description: The statuses to include; defaults to `PUBLISHED`. Other statuses
+          are visible only to staff.
+        in: query
         name: status
         required: false
         schema:
@@ -9199,14 +9657,16 @@ paths:
             - PUBLISHED
             - ARCHIVED
           uniqueItems: true
-      - in: query
+      - description: "True for featured products, false for the others."
+        in: query
         name: featured
         required: false
         schema:
           type:
           - boolean
           - "null"
-      - in: query
+      - description: The ID of a product whose other sizes and vintages to return.
+        in: query
         name: variantsOf
         required: false
         schema:
@@ -9214,7 +9674,10 @@ paths:
           - string
           - "null"
           format: uuid
-      - in: query
+      - description: "The sort key: `name`, `nameKo`, `price`, `vintage`, `newest`,\
+          \ `featured` or `available`. A leading `-` or trailing `,desc` reverses\
+          \ it. Defaults to relevance with `q`, otherwise to name."
+        in: query
         name: sort
         required: false
         schema:
@@ -9233,7 +9696,7 @@ paths:
       security:
       - {}
       - token: []
-      summary: "List the choices of a filter, with the numbers of their wines"
+      summary: List facet values
       tags:
       - Term
       x-problem-codes:
@@ -9241,24 +9704,26 @@ paths:
   /api/products/imports:
     post:
       description: |-
-        The body is a file like that of `GET /api/products` with `Accept: text/csv`. This call is one transaction, so send thousands of changes to `POST /api/products/imports/jobs`. If any row is invalid, no row is stored, and the answer is 400 with the `row` and `field` of each error. `dryRun=true` stores nothing.
+        The body is a file in the export format of `GET /api/products` with `Accept: text/csv`. The import runs in a single transaction, so send thousands of changes to `POST /api/products/imports/jobs`. If any row is invalid, no row is stored, and the response is 400 with the `row` and `field` of each error. `dryRun=true` stores nothing.
 
-        The columns are recognised by their titles, and the values are read as `POST /api/products/imports/preview` describes. Prices are also in minor units if their column has only digits. Names are taken as they are, and missing values are not filled in, so a new wine needs its `producer` and `initialStock`. Pairings and scores have semicolons between them: `James Suckling 95; Jancis Robinson 17.5/20`.
+        Columns are detected by their headers, and values are parsed as `POST /api/products/imports/preview` describes. Prices are also in minor units if their column has only digits. Names are taken as they are, and missing values are not filled in, so a new wine needs its `producer` and `initialStock`. Pairings and scores are separated by semicolons: `James Suckling 95; Jancis Robinson 17.5/20`.
 
-        A row changes the wine that has its `id` or, failing that, its `sku`. Otherwise it changes the wine that has its barcode, its LWIN or its name and producer, together with the same vintage, bottle size and pack size. A row that matches no wine creates one. In a row without `id`, empty cells and `initialStock` do not change an existing wine, and an empty `forSale` never does. A row is invalid if it would turn a wine into another one, by changing its vintage, bottle size or pack size, or both its name and its producer. Only a row with the `id` of a wine that is neither offered nor ordered may do that.
+        A row updates the wine that has its `id` or, failing that, its `sku`. Otherwise it updates the wine that has its barcode, its LWIN or its name and producer, together with the same vintage, bottle size and pack size. A row that matches no wine creates one. In a row without `id`, empty cells and `initialStock` do not change an existing wine, and an empty `forSale` never does. A row is invalid if it would turn a wine into another one, by changing its vintage, bottle size or pack size, or both its name and its producer. Only a row with the `id` of a wine that is neither offered nor ordered may do that.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 409 `IMPORT_RUNNING`, `PRODUCT_OFFERED_OR_ORDERED`, `REQUEST_IN_PROGRESS`; 422 `IDEMPOTENCY_KEY_REUSED`.
       operationId: productFileUpload
       parameters:
-      - in: query
+      - description: "Whether to report the result without storing anything, including\
+          \ the idempotency key."
+        in: query
         name: dryRun
         required: false
         schema:
           type: boolean
           default: false
-      - description: A repeated request with the same key has no second effect.
+      - description: A unique key that makes the request safe to retry.
         in: header
         name: Idempotency-Key
         schema:
@@ -9281,7 +9746,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Import a file of wines
+      summary: Import products synchronously
       tags:
       - ProductFile
       x-problem-codes:
@@ -9294,12 +9759,12 @@ paths:
   /api/products/imports/columns:
     post:
       description: |-
-        The call changes nothing, and answers how the file would be read. It lists all fields that a list of wines can have.
+        Returns the detected column mapping and all importable fields, without importing anything.
 
         **Roles:** `ADMIN`.
       operationId: importColumns
       parameters:
-      - description: "The row with the titles, from 1; 0 if the file has none"
+      - description: "The header row number, starting at 1; 0 if there is none."
         in: query
         name: titleRow
         required: false
@@ -9308,7 +9773,7 @@ paths:
           - integer
           - "null"
           format: int32
-      - description: "Each field with the number of its column, from 1, as in `name:2,price:5`"
+      - description: "Maps fields to column numbers, starting at 1: `name:2,price:5`."
         in: query
         name: columns
         required: false
@@ -9332,7 +9797,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Show the columns of a list of wines
+      summary: Preview a product file's columns
       tags:
       - Import
       x-roles:
@@ -9340,7 +9805,7 @@ paths:
   /api/products/imports/drafts:
     get:
       description: |-
-        An import with `guided=true` keeps a row that lacks something as a draft. It is not a wine until it is complete, so no other call finds it. Its `remarks` with `fault` name the fields that it lacks. The answer has the first 10,000 drafts.
+        Returns up to 10,000 incomplete rows from imports with `guided=true`. These drafts are not products until completed, so other endpoints do not return them. Entries in `remarks` with `fault` identify the missing fields.
 
         **Roles:** `ADMIN`.
       operationId: importDraftAll
@@ -9353,7 +9818,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: List the incomplete drafts of imports
+      summary: List import drafts
       tags:
       - ImportDraft
       x-roles:
@@ -9361,7 +9826,7 @@ paths:
   /api/products/imports/drafts/completion:
     post:
       description: |-
-        Each of up to 200 drafts gets those of the values that it lacks, and keeps what its file has stated. `price` is in minor units. A draft that then lacks nothing becomes a wine with the same id. That wine has the status `DRAFT`, unless `publish` is true and its file does not hide it. Unknown ids are left out, so the call can be repeated.
+        Fills in the missing fields of up to 200 drafts, keeping the values from the file. A complete draft becomes a product with the same ID. Its status is `DRAFT`, unless `publish` is true and the file does not hide it. Unknown IDs are ignored, so retries are safe.
 
         **Roles:** `ADMIN`.
 
@@ -9382,7 +9847,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Complete drafts of imports
+      summary: Complete import drafts
       tags:
       - ImportDraft
       x-problem-codes:
@@ -9392,7 +9857,7 @@ paths:
   /api/products/imports/drafts/deletion:
     post:
       description: |-
-        The call deletes up to 200 incomplete drafts. Unknown ids are left out.
+        Deletes up to 200 incomplete drafts. Unknown IDs are ignored.
 
         **Roles:** `ADMIN`.
       operationId: importDraftDiscard
@@ -9407,7 +9872,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
-      summary: Discard drafts of imports
+      summary: Discard import drafts
       tags:
       - ImportDraft
       x-roles:
@@ -9415,7 +9880,7 @@ paths:
   /api/products/imports/jobs:
     get:
       description: |-
-        The answer has the latest ten imports, newest first.
+        Returns the ten most recent imports, newest first.
 
         **Roles:** `ADMIN`.
       operationId: importAll
@@ -9430,21 +9895,21 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: List the latest imports of wines
+      summary: List product imports
       tags:
       - Import
       x-roles:
       - ADMIN
     post:
       description: |-
-        The call takes the file and the parameters of `POST /api/products/imports/preview`. The rows without faults are stored in the background, and only one import runs at a time. With `asDrafts=true`, the new wines that would be published are held back as drafts, which `drafts` counts.
+        Takes the same file and parameters as `POST /api/products/imports/preview`. Valid rows are imported in the background. Only one import runs at a time.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 409 `IMPORT_RUNNING`, `REQUEST_IN_PROGRESS`; 422 `IDEMPOTENCY_KEY_REUSED`.
       operationId: importStart
       parameters:
-      - description: "The row with the titles, from 1; 0 if the file has none"
+      - description: "The header row number, starting at 1; 0 if there is none."
         in: query
         name: titleRow
         required: false
@@ -9453,7 +9918,7 @@ paths:
           - integer
           - "null"
           format: int32
-      - description: "Each field with the number of its column, from 1, as in `name:2,price:5`"
+      - description: "Maps fields to column numbers, starting at 1: `name:2,price:5`."
         in: query
         name: columns
         required: false
@@ -9461,7 +9926,8 @@ paths:
           type:
           - string
           - "null"
-      - in: query
+      - description: The default producer for new products.
+        in: query
         name: producer
         required: false
         schema:
@@ -9470,7 +9936,8 @@ paths:
           - "null"
           maxLength: 200
           minLength: 0
-      - in: query
+      - description: The default wine type for new products.
+        in: query
         name: type
         required: false
         schema:
@@ -9484,7 +9951,8 @@ paths:
           - SPARKLING
           - DESSERT
           - FORTIFIED
-      - in: query
+      - description: The default country for new products.
+        in: query
         name: country
         required: false
         schema:
@@ -9493,7 +9961,8 @@ paths:
           - "null"
           maxLength: 100
           minLength: 0
-      - in: query
+      - description: "The default bottle size for new products, in millilitres."
+        in: query
         name: bottleMl
         required: false
         schema:
@@ -9503,7 +9972,9 @@ paths:
           format: int32
           maximum: 30000
           minimum: 20
-      - in: query
+      - description: "The default price for new products, in minor units of the shop's\
+          \ currency."
+        in: query
         name: price
         required: false
         schema:
@@ -9513,7 +9984,8 @@ paths:
           format: int64
           maximum: 1000000000
           minimum: 1
-      - in: query
+      - description: "The default stock for new products, in units."
+        in: query
         name: initialStock
         required: false
         schema:
@@ -9523,14 +9995,17 @@ paths:
           format: int32
           maximum: 1000000
           minimum: 0
-      - in: query
+      - description: Whether new products accept orders by default.
+        in: query
         name: forSale
         required: false
         schema:
           type:
           - boolean
           - "null"
-      - in: query
+      - description: "The multiplier for the file's prices, such as an exchange rate\
+          \ or markup."
+        in: query
         name: priceFactor
         required: false
         schema:
@@ -9538,25 +10013,30 @@ paths:
           - number
           - "null"
           minimum: 0.0000010
-      - in: query
+      - description: "The answers to import questions, as `id:value,id:value`."
+        in: query
         name: answers
         required: false
         schema:
           type: string
           default: ""
-      - in: query
+      - description: Whether to hold new products as drafts instead of publishing
+          them; counted in `drafts`.
+        in: query
         name: asDrafts
         required: false
         schema:
           type: boolean
           default: false
-      - in: query
+      - description: Whether to keep rows with missing fields as drafts and ask additional
+          questions.
+        in: query
         name: guided
         required: false
         schema:
           type: boolean
           default: false
-      - description: A repeated request with the same key has no second effect.
+      - description: A unique key that makes the request safe to retry.
         in: header
         name: Idempotency-Key
         schema:
@@ -9579,7 +10059,7 @@ paths:
           description: Accepted
         default:
           $ref: "#/components/responses/Problem"
-      summary: Start the import of a list of wines
+      summary: Start a product import
       tags:
       - Import
       x-problem-codes:
@@ -9591,14 +10071,15 @@ paths:
   /api/products/imports/jobs/{id}:
     get:
       description: |-
-        `status` is `RUNNING`, `DONE` or `CANCELLED`, unless the import is being published or has been undone. `waiting` counts the rows that are not stored yet, and `endedAt` is absent while work goes on.
+        `status` is `RUNNING`, `DONE` or `CANCELLED`, unless the import is being published or has been undone. `waiting` counts unprocessed rows, and `endedAt` is absent while the job is in progress.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `NOT_FOUND`.
       operationId: importOne
       parameters:
-      - in: path
+      - description: The import job ID.
+        in: path
         name: id
         required: true
         schema:
@@ -9613,7 +10094,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Get the progress of an import of wines
+      summary: Retrieve a product import
       tags:
       - Import
       x-problem-codes:
@@ -9623,14 +10104,15 @@ paths:
   /api/products/imports/jobs/{id}/cancellation:
     post:
       description: |-
-        The rows that the import has already stored are kept. An import that has ended does not change. The call also stops a publication or a reversal.
+        Rows already imported are kept. Also stops a publish or undo in progress. Has no effect on a finished import.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `NOT_FOUND`.
       operationId: importCancel
       parameters:
-      - in: path
+      - description: The import job ID.
+        in: path
         name: id
         required: true
         schema:
@@ -9645,7 +10127,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Stop an import of wines
+      summary: Cancel a product import
       tags:
       - Import
       x-problem-codes:
@@ -9655,14 +10137,15 @@ paths:
   /api/products/imports/jobs/{id}/kept-wines:
     get:
       description: |-
-        `fields` are those that were not undone, and are empty for a new wine.
+        `fields` lists the fields that were not restored, and is empty for a new product.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `NOT_FOUND`.
       operationId: importKept
       parameters:
-      - in: path
+      - description: The import job ID.
+        in: path
         name: id
         required: true
         schema:
@@ -9679,7 +10162,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: List the wines of an import that could not be undone
+      summary: List products kept after an undo
       tags:
       - Import
       x-problem-codes:
@@ -9689,21 +10172,22 @@ paths:
   /api/products/imports/jobs/{id}/photos:
     get:
       description: |-
-        The field `photos` of a list has the addresses of up to 8 photos for each wine. They are downloaded when the import has stored its wines, and are added after the wine's other photos. An address that an earlier import has downloaded or is downloading for the wine does not count. A wine with a photo that staff have uploaded gets none, and its addresses are `skipped`. A later import tries the `failed` ones again. These are the reasons:
+        A file's `photos` field holds up to 8 photo URLs per product. They are downloaded after the products are imported, and appended to existing photos. A URL that an earlier import has downloaded or is downloading for the wine does not count. URLs are `skipped` if staff have uploaded a photo for the product. A later import retries `failed` downloads. The failure reasons are:
 
-        - `NOT_AN_ADDRESS`, `ADDRESS_NOT_ALLOWED`: the text is no address on the web, or the address or its redirect is not a public one with HTTPS.
-        - `UNREACHABLE`, `TIMED_OUT`: the host did not answer, or not completely within 20 seconds. There were four attempts.
-        - `REFUSED`: the host answered with `httpStatus`. The statuses 408, 429 and 5xx get four attempts.
-        - `TOO_LARGE`, `UNREADABLE`: the file has more than 8 MB, or is not a JPEG or PNG file of at most 17 million pixels.
-        - `TOO_MANY_PHOTOS`: the wine has no room for this photo and the following ones.
-        - `INTERRUPTED`: the shop was stopped or has failed during the last attempt.
+        - `NOT_AN_ADDRESS`, `ADDRESS_NOT_ALLOWED`: the value is not a URL, or it or its redirect is not a public HTTPS URL.
+        - `UNREACHABLE`, `TIMED_OUT`: the host did not send a complete response within 20 seconds in any of four attempts.
+        - `REFUSED`: the host responded with `httpStatus`. The statuses 408, 429 and 5xx get four attempts.
+        - `TOO_LARGE`, `UNREADABLE`: the file exceeds 8 MB, or is not a JPEG or PNG file of at most 17 megapixels.
+        - `TOO_MANY_PHOTOS`: this and the following photos exceed the product's limit.
+        - `INTERRUPTED`: the shop stopped or crashed during the last attempt.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `NOT_FOUND`.
       operationId: importPhotoProgress
       parameters:
-      - in: path
+      - description: The import job ID.
+        in: path
         name: id
         required: true
         schema:
@@ -9718,7 +10202,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Get the progress of the photos of an import
+      summary: Retrieve an import's photo progress
       tags:
       - ImportPhoto
       x-problem-codes:
@@ -9728,14 +10212,15 @@ paths:
   /api/products/imports/jobs/{id}/publication:
     post:
       description: |-
-        The import is `PUBLISHING` until its drafts are published. An undone import does not change. The answer is `IMPORT_RUNNING` during other work on any import.
+        The import is `PUBLISHING` until its drafts are published. Has no effect on an undone import. Returns `IMPORT_RUNNING` while any other import operation is in progress.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `NOT_FOUND`; 409 `IMPORT_RUNNING`.
       operationId: importPublish
       parameters:
-      - in: path
+      - description: The import job ID.
+        in: path
         name: id
         required: true
         schema:
@@ -9750,7 +10235,7 @@ paths:
           description: Accepted
         default:
           $ref: "#/components/responses/Problem"
-      summary: Publish the wines that an import has held back as drafts
+      summary: Publish an import's drafts
       tags:
       - Import
       x-problem-codes:
@@ -9761,22 +10246,22 @@ paths:
   /api/products/imports/jobs/{id}/remarks:
     get:
       description: |-
-        A row with a fault is left out, unless it is `incomplete`. These codes are faults:
+        A row with an error is skipped, unless it is `incomplete`. The error codes are:
 
         - `MISSING`, `INVALID`: the cell is empty or not allowed. `message` says what is allowed.
         - `OTHER_CURRENCY`: the price names another currency, or has decimals in a currency without any, and there is no `priceFactor`.
-        - `OPEN_QUESTION`: the cell has no certain reading, and its question has no answer.
+        - `OPEN_QUESTION`: the cell is ambiguous and its question is unanswered.
         - `SKIPPED`: a word of the row has the answer `SKIP`, as those for beer and spirits have by default.
         - `LOST_LETTERS`: the cell has the replacement character U+FFFD.
-        - `UNKNOWN_ID`, `AMBIGUOUS`, `DUPLICATE`: no wine has the id, several wines match, or an earlier row, whose number is in `value`, describes the same wine.
-        - `OTHER_WINE`, `WINE_IN_USE`: the row would turn a wine into another one. In a row without an id, another name, producer or type is enough for that.
+        - `UNKNOWN_ID`, `AMBIGUOUS`, `DUPLICATE`: no wine has the ID, several wines match, or an earlier row, whose number is in `value`, describes the same wine.
+        - `OTHER_WINE`, `WINE_IN_USE`: the row would turn a wine into another one. In a row without an ID, another name, producer or type is enough for that.
         - `CHANGED_MEANWHILE`: the wine was deleted, or its `sku` was taken, while the job ran.
 
-        A row with only warnings is imported. These codes are warnings:
+        A row with only warnings is imported. The warning codes are:
 
-        - `UNLIKELY`, `UNKNOWN_COUNTRY`, `EXTRA_CELLS`: the row is imported as it is written.
+        - `UNLIKELY`, `UNKNOWN_COUNTRY`, `EXTRA_CELLS`: the row is imported as is.
         - `CHECK_DIGIT`: the barcode is imported, but its check digit is wrong.
-        - `CONTRADICTED`: the name or another cell states another value. A variant counts before a column, and a column before the name.
+        - `CONTRADICTED`: the name or another cell states another value. A variant takes precedence over a column, and a column over the name.
         - `INFERRED`: no cell states the field, and `value` is assumed.
         - `IGNORED`: the wine is imported without the value, such as an unreadable barcode or a negative stock.
         - `NO_PRODUCER`: the name is also taken as the producer.
@@ -9788,7 +10273,8 @@ paths:
         **Problem codes:** 404 `NOT_FOUND`.
       operationId: importRemarks
       parameters:
-      - in: path
+      - description: The import job ID.
+        in: path
         name: id
         required: true
         schema:
@@ -9805,7 +10291,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: List the rows of an import that have faults or warnings
+      summary: List an import's errors and warnings
       tags:
       - Import
       x-problem-codes:
@@ -9815,14 +10301,15 @@ paths:
   /api/products/imports/jobs/{id}/reversal:
     post:
       description: |-
-        The import is `UNDOING` and then `UNDONE`. Its new wines are deleted, and each field that it has changed gets its former value, unless it was changed again since. `undone` counts the wines that are undone completely, and `kept` the others. A repeated call checks only the kept ones again. The answer is `IMPORT_RUNNING` during other work on any import.
+        Deletes the products that the import created and restores the fields that it changed, unless they have been edited since. The status becomes `UNDOING`, then `UNDONE`. `undone` counts fully reverted products and `kept` the rest; a retry checks only the kept ones. Returns `IMPORT_RUNNING` while any other import operation is in progress.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `NOT_FOUND`; 409 `IMPORT_RUNNING`.
       operationId: importUndo
       parameters:
-      - in: path
+      - description: The import job ID.
+        in: path
         name: id
         required: true
         schema:
@@ -9837,7 +10324,7 @@ paths:
           description: Accepted
         default:
           $ref: "#/components/responses/Problem"
-      summary: Undo an import of wines
+      summary: Undo a product import
       tags:
       - Import
       x-problem-codes:
@@ -9848,31 +10335,31 @@ paths:
   /api/products/imports/preview:
     post:
       description: |-
-        The call changes nothing. `withoutSize` counts the new wines for which 750 ml is assumed. `examples` has the first 100 new wines and the first 1,000 changed ones.
+        Performs a dry run. `withoutSize` counts the new wines for which 750 ml is assumed. `examples` has the first 100 new wines and the first 1,000 changed ones.
 
-        The body is a file. Its fields are the columns of the shop's own file, with `shopId` for `id`, and some that only complete another field, such as `subregion`. It needs a column for `name`, `shopId`, `sku`, `barcode` or `lwin`. Without `columns`, they are recognised by their titles. Each attribute of a WooCommerce export gets a column after the file's last, and a field such as `price1500` gives a wine of that size. `docs/merchant/wines.md` says how values are read, and how a row is matched to a wine.
+        The body is a file. Its fields are the columns of the product export, with `shopId` for `id`, and some that only supplement another field, such as `subregion`. It needs a column for `name`, `shopId`, `sku`, `barcode` or `lwin`. Without `columns`, columns are detected by their headers. Each attribute of a WooCommerce export gets a column after the file's last, and a field such as `price1500` gives a wine of that size. `docs/merchant/wines.md` explains how values are parsed, and how a row is matched to a wine.
 
-        The parameters `producer`, `type`, `country`, `bottleMl`, `price` (in minor units), `initialStock` and `forSale` give a value to the new wines whose row has none. `priceFactor` multiplies the file's prices. Unknown parameters are refused. Prices in a file are in major units: `22.99`. They are in minor units if their column has exactly the title `price` and the file has the shop's ids or the column `nonVintage`, as the shop's own file does.
+        The parameters `producer`, `type`, `country`, `bottleMl`, `price` (in minor units), `initialStock` and `forSale` set defaults for new products. `priceFactor` multiplies the file's prices. Unknown parameters are rejected. Prices in a file are in major units: `22.99`. They are in minor units if their column header is exactly `price` and the file has the shop's IDs or the column `nonVintage`, as the export does.
 
-        Each column has one of the `readings`, with numbers as the shop's own file has them. A question without `answer` is open, and its `rows` are left out. A field lists at most 150 questions, the open ones first. The parameter `answers=id:value,id:value` answers questions or changes their answers, and a job remembers them for files with the same titles. An answer that is not among the `options` gets 400. These are the kinds of question:
+        Each column has an entry in `readings`, with numbers in the export format. A question without `answer` is open, and its `rows` are skipped. A field lists at most 150 questions, the open ones first. The parameter `answers=id:value,id:value` answers questions or changes their answers, and a job remembers them for files with the same headers. An answer that is not among the `options` returns 400. The question types are:
 
         - `DECIMAL_MARK`: `POINT` or `COMMA`.
         - `UNIT`: `ML`, `CL` or `L` for sizes, `MAJOR` or `MINOR` for prices, and `PERCENT` or `FRACTION` for alcohol.
         - `PRICE_PER`: `CASE` sells the case that a row names at the row's price, and `BOTTLE` sells single bottles at that price.
-        - `WORD`: a value of the field, `NONE` if the `word` says nothing about it, or `SKIP` to leave its rows out.
+        - `WORD`: a value of the field, `NONE` if the `word` says nothing about it, or `SKIP` to skip its rows.
 
-        With `guided=true`, as the console sends it, a new wine that lacks something is kept as a draft (`GET /api/products/imports/drafts`), which `incomplete` counts. An optional cell that cannot be read is ignored with a warning, and a producer loses the region behind its name. These questions are asked, too:
+        With `guided=true`, as the console sends it, a new wine with missing fields is kept as a draft (`GET /api/products/imports/drafts`), which `incomplete` counts. An optional cell that cannot be parsed is ignored with a warning, and a trailing region is stripped from producer names. Guided mode adds these questions:
 
-        - `PRICE_PER` for every file with prices. Its further answer `ALWAYS_CASE` means that each row is a case, and `CASE_SIZE` then asks for the bottles in the cases whose rows do not state them.
+        - `PRICE_PER` for every file with prices. Its additional option `ALWAYS_CASE` means that each row is a case, and `CASE_SIZE` then asks for the bottles in the cases whose rows do not state them.
         - `VAT`: `INCLUDED`, or `EXCLUDED` to add the shop's rate if it has one.
-        - `WORD` for the field `heading`, about each row with a single text: a type, `COUNTRY`, `REGION` or `PRODUCER` for the rows below it, or `WINE` if it is no heading. `HEADINGS` answers this for all headings that are not understood.
+        - `WORD` for the field `heading`, about each row with a single text: a type, `COUNTRY`, `REGION` or `PRODUCER` for the rows below it, or `WINE` if it is not a heading. `HEADINGS` answers this for all unrecognised headings.
 
-        `GET /api/products/imports/jobs/{id}/remarks` explains the remarks.
+        `GET /api/products/imports/jobs/{id}/remarks` explains the error and warning codes.
 
         **Roles:** `ADMIN`.
       operationId: importPreview
       parameters:
-      - description: "The row with the titles, from 1; 0 if the file has none"
+      - description: "The header row number, starting at 1; 0 if there is none."
         in: query
         name: titleRow
         required: false
@@ -9881,7 +10368,7 @@ paths:
           - integer
           - "null"
           format: int32
-      - description: "Each field with the number of its column, from 1, as in `name:2,price:5`"
+      - description: "Maps fields to column numbers, starting at 1: `name:2,price:5`."
         in: query
         name: columns
         required: false
@@ -9889,7 +10376,8 @@ paths:
           type:
           - string
           - "null"
-      - in: query
+      - description: The default producer for new products.
+        in: query
         name: producer
         required: false
         schema:
@@ -9898,7 +10386,8 @@ paths:
           - "null"
           maxLength: 200
           minLength: 0
-      - in: query
+      - description: The default wine type for new products.
+        in: query
         name: type
         required: false
         schema:
@@ -9912,7 +10401,8 @@ paths:
           - SPARKLING
           - DESSERT
           - FORTIFIED
-      - in: query
+      - description: The default country for new products.
+        in: query
         name: country
         required: false
         schema:
@@ -9921,7 +10411,8 @@ paths:
           - "null"
           maxLength: 100
           minLength: 0
-      - in: query
+      - description: "The default bottle size for new products, in millilitres."
+        in: query
         name: bottleMl
         required: false
         schema:
@@ -9931,7 +10422,9 @@ paths:
           format: int32
           maximum: 30000
           minimum: 20
-      - in: query
+      - description: "The default price for new products, in minor units of the shop's\
+          \ currency."
+        in: query
         name: price
         required: false
         schema:
@@ -9941,7 +10434,8 @@ paths:
           format: int64
           maximum: 1000000000
           minimum: 1
-      - in: query
+      - description: "The default stock for new products, in units."
+        in: query
         name: initialStock
         required: false
         schema:
@@ -9951,14 +10445,17 @@ paths:
           format: int32
           maximum: 1000000
           minimum: 0
-      - in: query
+      - description: Whether new products accept orders by default.
+        in: query
         name: forSale
         required: false
         schema:
           type:
           - boolean
           - "null"
-      - in: query
+      - description: "The multiplier for the file's prices, such as an exchange rate\
+          \ or markup."
+        in: query
         name: priceFactor
         required: false
         schema:
@@ -9966,13 +10463,16 @@ paths:
           - number
           - "null"
           minimum: 0.0000010
-      - in: query
+      - description: "The answers to import questions, as `id:value,id:value`."
+        in: query
         name: answers
         required: false
         schema:
           type: string
           default: ""
-      - in: query
+      - description: Whether to keep rows with missing fields as drafts and ask additional
+          questions.
+        in: query
         name: guided
         required: false
         schema:
@@ -9994,7 +10494,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Show what the import of a list of wines would do
+      summary: Preview a product import
       tags:
       - Import
       x-roles:
@@ -10002,7 +10502,7 @@ paths:
   /api/products/shortages:
     get:
       description: |-
-        These are the wines of which the point of sale has sold paid bottles, each with its newest 1,000 paid orders that are still in the shop. An order that lacks bottles has the `hold` `SHORT`, so packing, shipping and handing over get `ORDER_ON_HOLD`. The shortage falls when bottles come in, or when any of these orders gives some up.
+        Returns products for which the point of sale (POS) sold stock that belonged to paid orders, each with its newest 1,000 paid orders still in the shop. An affected order's `hold` is `SHORT`, so packing, shipping and pick-up return `ORDER_ON_HOLD`. The shortage decreases when stock arrives or one of these orders releases units.
 
         **Roles:** `CELLAR`, `SUPPORT`, `ADMIN`.
       operationId: shortageShortages
@@ -10017,7 +10517,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: List the wines of which paid orders are short
+      summary: List stock shortages
       tags:
       - Shortage
       x-roles:
@@ -10027,7 +10527,7 @@ paths:
   /api/products/sku-lookups:
     post:
       description: |-
-        The answer has those of the requested wines that have an SKU. A request can name at most 1,000 wines.
+        Returns the SKUs of up to 1,000 products, omitting products without one.
 
         **Roles:** `CELLAR`, `SUPPORT`, `ACCOUNTING`, `ADMIN`.
       operationId: skuLookupSkus
@@ -10048,7 +10548,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Look up the merchant's own numbers of wines
+      summary: Look up SKUs
       tags:
       - SkuLookup
       x-roles:
@@ -10059,12 +10559,13 @@ paths:
   /api/products/stock-updates:
     post:
       description: |-
-        A point of sale reports up to 200 lines, as `docs/integrations.md` describes. The `kind` `DIFFERENCES` needs a `reference`, and `COUNT` needs an `at` that is not in the future. `taking` says where the units of a decrease come from. A count gets 503 while order-service does not answer.
+        Records up to 200 lines of point of sale (POS) sales, adjustments or stock counts; see `docs/integrations.md`. `DIFFERENCES` requires a `reference`, and `COUNT` an `at` that is not in the future. `taking` shows the sources of a decrease. A count returns 503 while order-service is unavailable.
 
         **Roles:** `CELLAR`, `ADMIN`.
       operationId: stockUpdateLines
       parameters:
-      - in: query
+      - description: Whether to return the result without changing stock.
+        in: query
         name: preview
         required: false
         schema:
@@ -10091,8 +10592,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: "Record sales at the point of sale, other differences, or a count of\
-        \ the stock"
+      summary: Create a stock update
       tags:
       - StockUpdate
       x-roles:
@@ -10101,12 +10601,12 @@ paths:
   /api/products/stock-updates/files:
     post:
       description: |-
-        This works like `POST /api/products/stock-updates`, but the lines come from a file, which `docs/integrations.md` describes. `kind` can also be `SALES`.
+        Works like `POST /api/products/stock-updates`, but reads the lines from a file. See `docs/integrations.md` for the format.
 
         **Roles:** `CELLAR`, `ADMIN`.
       operationId: stockUpdateFile
       parameters:
-      - description: "The row with the titles, from 1; 0 if the file has none"
+      - description: "The header row number, starting at 1; 0 if there is none."
         in: query
         name: titleRow
         required: false
@@ -10115,7 +10615,7 @@ paths:
           - integer
           - "null"
           format: int32
-      - description: "Each field with the number of its column, from 1, as in `name:2,price:5`"
+      - description: "Maps fields to column numbers, starting at 1: `name:2,price:5`."
         in: query
         name: columns
         required: false
@@ -10123,7 +10623,9 @@ paths:
           type:
           - string
           - "null"
-      - in: query
+      - description: "The meaning of the quantities: units sold (`SALES`), signed\
+          \ adjustments (`DIFFERENCES`) or a stocktake (`COUNT`)."
+        in: query
         name: kind
         required: true
         schema:
@@ -10132,18 +10634,22 @@ paths:
           - SALES
           - DIFFERENCES
           - COUNT
-      - in: query
+      - description: "The time of the count, or of rows without their own time."
+        in: query
         name: at
         required: false
         schema:
           type: string
           format: date-time
-      - in: query
+      - description: The deduplication reference for rows without a receipt number;
+          derived from the file content by default.
+        in: query
         name: reference
         required: false
         schema:
           type: string
-      - in: query
+      - description: Whether to return the result without changing stock.
+        in: query
         name: preview
         required: false
         schema:
@@ -10165,7 +10671,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: "Record the sales, the differences or the count of a stock file"
+      summary: Import a stock file
       tags:
       - StockUpdate
       x-roles:
@@ -10174,12 +10680,12 @@ paths:
   /api/products/stock-updates/files/columns:
     post:
       description: |-
-        The call changes nothing, and answers how the file would be read.
+        Returns the detected column mapping, without importing anything.
 
         **Roles:** `CELLAR`, `ADMIN`.
       operationId: stockUpdateColumns
       parameters:
-      - description: "The row with the titles, from 1; 0 if the file has none"
+      - description: "The header row number, starting at 1; 0 if there is none."
         in: query
         name: titleRow
         required: false
@@ -10188,7 +10694,7 @@ paths:
           - integer
           - "null"
           format: int32
-      - description: "Each field with the number of its column, from 1, as in `name:2,price:5`"
+      - description: "Maps fields to column numbers, starting at 1: `name:2,price:5`."
         in: query
         name: columns
         required: false
@@ -10212,7 +10718,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Show the columns of a stock file
+      summary: Preview a stock file's columns
       tags:
       - StockUpdate
       x-roles:
@@ -10221,12 +10727,13 @@ paths:
   /api/products/stock/unclaimed:
     get:
       description: |-
-        For up to 100 wines, the answer has the units that a new order could have if the wine were for sale. Unknown ids are left out.
+        Returns the units that could be ordered for up to 100 products, whether or not they are for sale. Unknown IDs are ignored.
 
         **Roles:** `CELLAR`, `ADMIN`.
       operationId: productUnclaimed
       parameters:
-      - in: query
+      - description: "The product IDs, at most 100."
+        in: query
         name: ids
         required: true
         schema:
@@ -10247,7 +10754,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: "Count the free units of wines, also of those that are not for sale"
+      summary: List unreserved stock
       tags:
       - Product
       x-roles:
@@ -10256,14 +10763,15 @@ paths:
   /api/products/suggestions:
     get:
       description: |-
-        `terms` has up to 3 grapes, regions, countries and foods of the shop's wines that begin with `q`, and `wines` has the 5 best matches.
+        Returns up to 3 grapes, regions, countries and foods from the catalogue that start with `q`, and the 5 best-matching products.
 
-        **Roles:** none; the call needs no token.
+        **Roles:** none; no authentication is required.
 
         **Problem codes:** 403 `ADULT_CHECK_REQUIRED`.
       operationId: termSuggestions
       parameters:
-      - in: query
+      - description: The search text typed so far.
+        in: query
         name: q
         required: true
         schema:
@@ -10280,7 +10788,7 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
       security: []
-      summary: Suggest terms and wines for the beginning of a search
+      summary: Autocomplete a search
       tags:
       - Term
       x-problem-codes:
@@ -10288,9 +10796,9 @@ paths:
   /api/products/terms:
     get:
       description: |-
-        The lists include the merchant's own terms.
+        Returns translated countries, regions, grapes, foods and critics, including custom terms.
 
-        **Roles:** none; the call needs no token.
+        **Roles:** none; no authentication is required.
 
         **Problem codes:** 403 `ADULT_CHECK_REQUIRED`.
       operationId: termTerms
@@ -10304,7 +10812,7 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
       security: []
-      summary: "List the translated countries, regions, grapes, foods and critics"
+      summary: List vocabulary terms
       tags:
       - Term
       x-problem-codes:
@@ -10312,12 +10820,14 @@ paths:
   /api/products/terms/missing:
     get:
       description: |-
-        The most frequent name comes first.
+        Returns untranslated names used by products, most frequent first.
 
         **Roles:** `ADMIN`.
       operationId: ownTermMissing
       parameters:
-      - in: query
+      - description: "The zero-based page number, counted from `after` if given; defaults\
+          \ to 0."
+        in: query
         name: page
         required: false
         schema:
@@ -10325,7 +10835,8 @@ paths:
           format: int32
           maximum: 100000
           minimum: 0
-      - in: query
+      - description: "The page size, at most 100; defaults to 20."
+        in: query
         name: size
         required: false
         schema:
@@ -10333,7 +10844,9 @@ paths:
           format: int32
           maximum: 100
           minimum: 1
-      - in: query
+      - description: "The pagination cursor: the ID of the item after which the page\
+          \ starts."
+        in: query
         name: after
         required: false
         schema:
@@ -10350,7 +10863,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: List the names in wines that are not translated
+      summary: List untranslated terms
       tags:
       - OwnTerm
       x-roles:
@@ -10358,12 +10871,14 @@ paths:
   /api/products/terms/own:
     get:
       description: |-
-        These terms add to the built-in ones, or replace them.
+        Custom terms extend or override the built-in vocabulary.
 
         **Roles:** `ADMIN`.
       operationId: ownTermList
       parameters:
-      - in: query
+      - description: "The zero-based page number, counted from `after` if given; defaults\
+          \ to 0."
+        in: query
         name: page
         required: false
         schema:
@@ -10371,7 +10886,8 @@ paths:
           format: int32
           maximum: 100000
           minimum: 0
-      - in: query
+      - description: "The page size, at most 100; defaults to 20."
+        in: query
         name: size
         required: false
         schema:
@@ -10379,7 +10895,9 @@ paths:
           format: int32
           maximum: 100
           minimum: 1
-      - in: query
+      - description: "The pagination cursor: the ID of the item after which the page\
+          \ starts."
+        in: query
         name: after
         required: false
         schema:
@@ -10396,14 +10914,14 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: List the merchant's own terms
+      summary: List custom terms
       tags:
       - OwnTerm
       x-roles:
       - ADMIN
     put:
       description: |-
-        The term replaces any term, whether the merchant's or built in, that has the same kind and English name. `others` are further spellings. `under` names a listed term: the larger region, the kind of food, or the usual name of the same grape or critic. The answer is 400 if `en` or `ko` is the name of another term. Wines and filters use the term within a second, and searches with `q` use it after some seconds.
+        Replaces any custom or built-in term with the same kind and English name. `under` names an existing term: the parent region, the food category, or the canonical name of a grape or critic. Returns 400 if `en` or `ko` is another term's name. Products and filters reflect the term within a second, and text search after a few seconds.
 
         **Roles:** `ADMIN`.
       operationId: ownTermSave
@@ -10422,7 +10940,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: "Add a term, or change its translation"
+      summary: Create or update a custom term
       tags:
       - OwnTerm
       x-roles:
@@ -10430,12 +10948,13 @@ paths:
   /api/products/terms/own/{id}:
     delete:
       description: |-
-        The call can be repeated.
+        This endpoint is idempotent.
 
         **Roles:** `ADMIN`.
       operationId: ownTermDelete
       parameters:
-      - in: path
+      - description: The term ID.
+        in: path
         name: id
         required: true
         schema:
@@ -10446,7 +10965,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
-      summary: Delete one of the merchant's own terms
+      summary: Delete a custom term
       tags:
       - OwnTerm
       x-roles:
@@ -10454,14 +10973,15 @@ paths:
   /api/products/{id}:
     delete:
       description: |-
-        The wine is deleted with its stock and ledger. It must not be in a sale event, and `PRODUCT_AT_FACTORY` means that it was requested from the supplier or delivered by it.
+        Deletes the product with its stock and ledger. It must never have been ordered and must not be in a sale event. Returns `PRODUCT_AT_FACTORY` if it was requested from or delivered by the supplier.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `PRODUCT_NOT_FOUND`; 409 `PRODUCT_AT_FACTORY`, `PRODUCT_IN_EVENT`, `PRODUCT_ORDERED`.
       operationId: productDelete
       parameters:
-      - in: path
+      - description: The product ID.
+        in: path
         name: id
         required: true
         schema:
@@ -10472,7 +10992,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
-      summary: Delete a wine that was never ordered
+      summary: Delete a product
       tags:
       - Product
       x-problem-codes:
@@ -10484,23 +11004,24 @@ paths:
       - ADMIN
     get:
       description: |-
-        A draft is not found, unless staff ask, or it is or was in a sale event, or is in an open or paid order. A wine that is not published is left out of lists, choices, suggestions and countries, and is treated like one that is off sale: it has `forSale: false` and `available: 0`. The `forSale` that was last sent applies again when it is published.
+        A draft is visible only to staff, unless it is or was in a sale event, or is in an open or paid order. An unpublished product is excluded from lists, facets, suggestions and countries, and has `forSale: false` and `available: 0`. Publishing it restores the last `forSale` value.
 
         - `price` and the stock refer to a pack of `packSize` bottles, each of `bottleMl` millilitres.
-        - While a wine has backorders, `available` counts only the bottles that were free when the first of them was placed. Bottles that become free later go to the backorders.
+        - While a wine has backorders, `available` counts only the bottles that were unreserved when the first of them was placed. Bottles released later go to the backorders.
         - For 20 days after a price cut, `priceBefore` is the lowest price of the 20 days before the cut. It is null unless at least one of the prices in those 20 days applied for a whole day while the wine was on sale.
-        - `title` names a wine wherever the shop shows it: producer, name, vintage, and the size unless that is one bottle of 750 ml. Words that producer and name share are not repeated. `titleKo` is the same for Korean readers. Both follow from the other fields, and cannot be set.
-        - `country`, `region` and `grapes` are returned as they were entered. `localized.en` and `localized.ko` have their translations, the translated `pairings`, and in `critics` the name of each score's critic. A name that is not among the terms is not translated.
-        - A shop with a further language has the same fields for it, such as `nameJa`, `titleJa`, `localized.ja`, and `ja` in terms and choices. The lines of its orders have `nameJa`, too, if the wine is translated.
+        - `title` is the display title: producer, name, vintage, and the size unless that is one bottle of 750 ml. Words that producer and name share are not repeated. `titleKo` is the Korean title. Both are derived and read-only.
+        - `country`, `region` and `grapes` are returned as they were entered. `localized.en` and `localized.ko` contain their translations, the translated `pairings`, and in `critics` the name of each score's critic. Names outside the vocabulary are not translated.
+        - Each additional shop language adds equivalent fields, such as `nameJa`, `titleJa`, `localized.ja`, and `ja` in terms and facets. Order lines also include `nameJa` if the wine is translated.
 
         `POST /api/products` describes the other fields.
 
-        **Roles:** none; the call needs no token.
+        **Roles:** none; no authentication is required.
 
         **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `PRODUCT_NOT_FOUND`.
       operationId: productOne
       parameters:
-      - in: path
+      - description: The product ID.
+        in: path
         name: id
         required: true
         schema:
@@ -10518,7 +11039,7 @@ paths:
       security:
       - {}
       - token: []
-      summary: Get a wine
+      summary: Retrieve a product
       tags:
       - Product
       x-problem-codes:
@@ -10526,18 +11047,19 @@ paths:
       - 404 PRODUCT_NOT_FOUND
     patch:
       description: |-
-        Fields that are left out keep their values, and a list is replaced as a whole. `null`, `""` and `[]` remove `abv`, `region` and `grapes`, and `priceBefore: null` ends the display of a price cut. A new barcode needs a right check digit.
+        Omitted fields are unchanged, and lists are replaced in full. Clear `abv`, `region` and `grapes` with `null`, `""` and `[]`. `priceBefore: null` stops showing a price cut. A new barcode must have a valid check digit.
 
-        With `forSale: false`, new orders are refused at once, except those of sale events. Existing orders continue, and `openOrders` has the ids of those that are unpaid, backordered or not yet sent.
+        `forSale: false` rejects new orders immediately, except through sale events. Existing orders continue; `openOrders` lists those that are unpaid, backordered or unshipped.
 
-        While the wine is in a sale event or in an order, even one that was sent, a change of its vintage, `bottleMl` or `packSize` gets `PRODUCT_OFFERED_OR_ORDERED` with those `fields`. A missing year can always be entered.
+        If the product is in a sale event or an order, even a shipped one, changing `vintage`, `bottleMl` or `packSize` returns `PRODUCT_OFFERED_OR_ORDERED` with the affected `fields`. A missing vintage can always be added.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `PRODUCT_NOT_FOUND`; 409 `PRODUCT_OFFERED_OR_ORDERED`.
       operationId: productChange
       parameters:
-      - in: path
+      - description: The product ID.
+        in: path
         name: id
         required: true
         schema:
@@ -10560,7 +11082,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Change a wine
+      summary: Update a product
       tags:
       - Product
       x-problem-codes:
@@ -10571,20 +11093,21 @@ paths:
   /api/products/{id}/corrections:
     post:
       description: |-
-        A negative quantity writes bottles off. If fewer bottles than that are free, the answer is `STOCK_HELD` with `onHand`, `held` and the ids of the `orders` that hold them. Bottles of an open sale event are written off with `POST /api/events/{id}/write-offs`.
+        A negative quantity writes stock off. If too few units are unreserved, returns `STOCK_HELD` with `onHand`, `held` and the IDs of the reserving `orders`. For an open sale event's stock, use `POST /api/events/{id}/write-offs`.
 
         **Roles:** `CELLAR`, `ADMIN`.
 
         **Problem codes:** 404 `PRODUCT_NOT_FOUND`; 409 `REQUEST_IN_PROGRESS`, `STOCK_HELD`; 422 `IDEMPOTENCY_KEY_REUSED`.
       operationId: stockCorrect
       parameters:
-      - in: path
+      - description: The product ID.
+        in: path
         name: id
         required: true
         schema:
           type: string
           format: uuid
-      - description: A repeated request with the same key has no second effect.
+      - description: A unique key that makes the request safe to retry.
         in: header
         name: Idempotency-Key
         schema:
@@ -10606,7 +11129,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Correct the stock of a wine
+      summary: Adjust stock
       tags:
       - Stock
       x-problem-codes:
@@ -10620,20 +11143,23 @@ paths:
   /api/products/{id}/movements:
     get:
       description: |-
-        The newest movement of the inventory comes first. `recordedBy` names the member of staff or the API key that entered it.
+        Returns the product's stock ledger, newest first.
 
         **Roles:** `CELLAR`, `ADMIN`.
 
         **Problem codes:** 404 `PRODUCT_NOT_FOUND`.
       operationId: stockMovements
       parameters:
-      - in: path
+      - description: The product ID.
+        in: path
         name: id
         required: true
         schema:
           type: string
           format: uuid
-      - in: query
+      - description: "The zero-based page number, counted from `after` if given; defaults\
+          \ to 0."
+        in: query
         name: page
         required: false
         schema:
@@ -10643,7 +11169,8 @@ paths:
           format: int32
           maximum: 100000
           minimum: 0
-      - in: query
+      - description: "The page size, at most 100; defaults to 20."
+        in: query
         name: size
         required: false
         schema:
@@ -10653,7 +11180,8 @@ paths:
           format: int32
           maximum: 100
           minimum: 1
-      - in: query
+      - description: The ID of the movement after which the page starts.
+        in: query
         name: after
         required: false
         schema:
@@ -10670,7 +11198,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: List the stock movements of a wine
+      summary: List stock movements
       tags:
       - Stock
       x-problem-codes:
@@ -10681,12 +11209,13 @@ paths:
   /api/products/{id}/photo:
     delete:
       description: |-
-        The second of the wine's `photos` takes its place.
+        The next entry in `photos` becomes the main photo.
 
         **Roles:** `ADMIN`.
       operationId: photoRemove
       parameters:
-      - in: path
+      - description: The product ID.
+        in: path
         name: id
         required: true
         schema:
@@ -10697,21 +11226,22 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
-      summary: Remove the first photo of a wine
+      summary: Delete a product's main photo
       tags:
       - Photo
       x-roles:
       - ADMIN
     put:
       description: |-
-        The body is a JPEG or PNG file of at most 4 million pixels. It is published without its metadata at the address in the wine's `photo`. Each new photo gets a new address.
+        Send a JPEG or PNG file of up to 4 megapixels as the body. It is stripped of metadata and published at the URL in the product's `photo`. Each new photo has a new URL.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `PRODUCT_NOT_FOUND`; 422 `UNREADABLE_PHOTO`.
       operationId: photoReplace
       parameters:
-      - in: path
+      - description: The product ID.
+        in: path
         name: id
         required: true
         schema:
@@ -10729,7 +11259,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
-      summary: Upload or replace the first photo of a wine
+      summary: Set a product's main photo
       tags:
       - Photo
       x-problem-codes:
@@ -10740,20 +11270,22 @@ paths:
   /api/products/{id}/photo/{hash}:
     delete:
       description: |-
-        The call can be repeated.
+        This endpoint is idempotent.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `PRODUCT_NOT_FOUND`.
       operationId: photoRemoveOne
       parameters:
-      - in: path
+      - description: The product ID.
+        in: path
         name: id
         required: true
         schema:
           type: string
           format: uuid
-      - in: path
+      - description: "The photo's hash, from its URL in `photos`."
+        in: path
         name: hash
         required: true
         schema:
@@ -10763,7 +11295,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
-      summary: Remove a photo of a wine
+      summary: Delete a product photo
       tags:
       - Photo
       x-problem-codes:
@@ -10772,20 +11304,22 @@ paths:
       - ADMIN
     get:
       description: |-
-        A wine's `photo` and `photos` have these addresses. Each new photo gets a new address, so the answer can be cached.
+        Serves the URLs in a product's `photo` and `photos`. Each new photo has a new URL, so responses can be cached.
 
-        **Roles:** none; the call needs no token.
+        **Roles:** none; no authentication is required.
 
         **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 404 `NOT_FOUND`.
       operationId: photoOne
       parameters:
-      - in: path
+      - description: The product ID.
+        in: path
         name: id
         required: true
         schema:
           type: string
           format: uuid
-      - in: path
+      - description: "The photo's hash, from its URL in `photos`."
+        in: path
         name: hash
         required: true
         schema:
@@ -10805,7 +11339,7 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
       security: []
-      summary: Get a photo of a wine
+      summary: Download a product photo
       tags:
       - Photo
       x-problem-codes:
@@ -10821,13 +11355,15 @@ paths:
         **Problem codes:** 404 `NOT_FOUND`, `PRODUCT_NOT_FOUND`.
       operationId: photoPutFirst
       parameters:
-      - in: path
+      - description: The product ID.
+        in: path
         name: id
         required: true
         schema:
           type: string
           format: uuid
-      - in: path
+      - description: "The photo's hash, from its URL in `photos`."
+        in: path
         name: hash
         required: true
         schema:
@@ -10837,7 +11373,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
-      summary: Make a photo the first one of its wine
+      summary: Make a photo the main photo
       tags:
       - Photo
       x-problem-codes:
@@ -10848,14 +11384,15 @@ paths:
   /api/products/{id}/photos:
     post:
       description: |-
-        The body is a JPEG or PNG file of at most 4 million pixels. It is added at the end of the wine's `photos`, unless the wine has it already. A wine can have 8 photos.
+        Send a JPEG or PNG file of up to 4 megapixels as the body. It is appended to `photos` unless it is a duplicate. A product can have up to 8 photos.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `PRODUCT_NOT_FOUND`; 409 `TOO_MANY_PHOTOS`; 422 `UNREADABLE_PHOTO`.
       operationId: photoAdd
       parameters:
-      - in: path
+      - description: The product ID.
+        in: path
         name: id
         required: true
         schema:
@@ -10873,7 +11410,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
-      summary: Add a photo to those of a wine
+      summary: Add a product photo
       tags:
       - Photo
       x-problem-codes:
@@ -10885,14 +11422,15 @@ paths:
   /api/products/{id}/receipts:
     post:
       description: |-
-        Sending the same `reference` again changes nothing. With `eventId`, the units are kept for that event until it ends, and do not go to the wine's backorders. The event has to be planned or open for this wine, and sells units beyond its `quantity` only after that quantity has been raised.
+        Idempotent by `reference`. With `eventId`, the units are reserved for that sale event until it ends, instead of filling backorders. The event must be scheduled or open for this product, and sells more than its `quantity` only after you raise it.
 
         **Roles:** `CELLAR`, `ADMIN`.
 
         **Problem codes:** 404 `PRODUCT_NOT_FOUND`; 409 `EVENT_NOT_PLANNED`.
       operationId: stockReceive
       parameters:
-      - in: path
+      - description: The product ID.
+        in: path
         name: id
         required: true
         schema:
@@ -10913,7 +11451,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Receive bottles into the stock
+      summary: Receive stock
       tags:
       - Stock
       x-problem-codes:
@@ -10925,14 +11463,15 @@ paths:
   /api/products/{id}/restock-subscription:
     delete:
       description: |-
-        The call can be repeated.
+        This endpoint is idempotent.
 
         **Roles:** `CUSTOMER`.
 
         **Problem codes:** 403 `ADULT_CHECK_REQUIRED`.
       operationId: restockSubscriptionUnsubscribe
       parameters:
-      - in: path
+      - description: The product ID.
+        in: path
         name: id
         required: true
         schema:
@@ -10943,7 +11482,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
-      summary: End the restock notice for a wine
+      summary: Delete a back-in-stock subscription
       tags:
       - RestockSubscription
       x-problem-codes:
@@ -10952,14 +11491,15 @@ paths:
       - CUSTOMER
     get:
       description: |-
-        `subscribed` is false once the notice has ended.
+        `subscribed` is false once the subscription has ended.
 
         **Roles:** `CUSTOMER`.
 
         **Problem codes:** 403 `ADULT_CHECK_REQUIRED`.
       operationId: restockSubscriptionFind
       parameters:
-      - in: path
+      - description: The product ID.
+        in: path
         name: id
         required: true
         schema:
@@ -10974,7 +11514,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Find out whether the customer has a restock notice for a wine
+      summary: Retrieve a back-in-stock subscription
       tags:
       - RestockSubscription
       x-problem-codes:
@@ -10983,14 +11523,15 @@ paths:
       - CUSTOMER
     put:
       description: |-
-        The customer gets a mail each time the wine becomes available again. The notice ends when the customer orders the wine, after 3 mails, or with `DELETE`. A customer can have 1,000 notices. The call can be repeated.
+        Emails the customer whenever the product is back in stock. The subscription ends when they order the product, after 3 emails, or on `DELETE`. A customer can have up to 1,000 subscriptions. This endpoint is idempotent.
 
         **Roles:** `CUSTOMER`.
 
         **Problem codes:** 403 `ADULT_CHECK_REQUIRED`; 409 `TOO_MANY_SUBSCRIPTIONS`.
       operationId: restockSubscriptionSubscribe
       parameters:
-      - in: path
+      - description: The product ID.
+        in: path
         name: id
         required: true
         schema:
@@ -11001,7 +11542,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
-      summary: Ask for a mail when a wine is back
+      summary: Create a back-in-stock subscription
       tags:
       - RestockSubscription
       x-problem-codes:
@@ -11012,14 +11553,15 @@ paths:
   /api/products/{id}/stock:
     get:
       description: |-
-        `allotted` is the part of `held` that planned and open sale events still have to sell.
+        `allotted` is the part of `held` that scheduled and open sale events have left to sell.
 
         **Roles:** `CELLAR`, `ADMIN`.
 
         **Problem codes:** 404 `PRODUCT_NOT_FOUND`.
       operationId: stockStock
       parameters:
-      - in: path
+      - description: The product ID.
+        in: path
         name: id
         required: true
         schema:
@@ -11034,7 +11576,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Get the stock of a wine
+      summary: Retrieve a product's stock
       tags:
       - Stock
       x-problem-codes:
@@ -11045,7 +11587,7 @@ paths:
   /api/release-reminders:
     get:
       description: |-
-        The next release comes first.
+        Returns reminders, soonest release first.
 
         **Roles:** `CUSTOMER`.
       operationId: releaseReminderAll
@@ -11060,7 +11602,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: List the releases that the customer will be reminded of
+      summary: List your release reminders
       tags:
       - ReleaseReminder
       x-roles:
@@ -11068,12 +11610,13 @@ paths:
   /api/replenishments:
     get:
       description: |-
-        The newest request comes first. `attempts` counts the calls that were made to the supplier.
+        Returns replenishment requests to the supplier, newest first.
 
         **Roles:** `CELLAR`, `ADMIN`.
       operationId: replenishmentList
       parameters:
-      - in: query
+      - description: The status to filter by.
+        in: query
         name: status
         required: false
         schema:
@@ -11083,13 +11626,16 @@ paths:
           - ORDERED
           - FULFILLED
           - FAILED
-      - in: query
+      - description: The product ID to filter by.
+        in: query
         name: productId
         required: false
         schema:
           type: string
           format: uuid
-      - in: query
+      - description: "The zero-based page number, counted from `after` if given; defaults\
+          \ to 0."
+        in: query
         name: page
         required: false
         schema:
@@ -11097,7 +11643,8 @@ paths:
           format: int32
           maximum: 100000
           minimum: 0
-      - in: query
+      - description: "The page size, at most 100; defaults to 20."
+        in: query
         name: size
         required: false
         schema:
@@ -11105,7 +11652,9 @@ paths:
           format: int32
           maximum: 100
           minimum: 1
-      - in: query
+      - description: "The pagination cursor: the ID of the item after which the page\
+          \ starts."
+        in: query
         name: after
         required: false
         schema:
@@ -11122,7 +11671,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: List the requests to the supplier
+      summary: List replenishments
       tags:
       - Replenishment
       x-roles:
@@ -11131,12 +11680,13 @@ paths:
   /api/reports/sales:
     get:
       description: |-
-        All figures count as the payment statement does. The period is at most a year. `eventId` keeps only the orders of a release or an allocation, and then the period may be left out. Each list is cut to the `limit` rows with the highest `gross`. The limit is 100 by default, and at most 10,000. A former customer has no `name`. With the media type of `.xlsx`, the answer is a workbook with all rows.
+        Reports sales by wine, customer, sale and day for up to a year, on the same basis as the payment statement. The period is optional when filtering by `eventId`. Each list is truncated to the `limit` rows with the highest `gross`. Deleted customers have no `name`. Request the `.xlsx` media type to export all rows as a workbook.
 
         **Roles:** `SUPPORT`, `ACCOUNTING`, `ADMIN`.
       operationId: salesReportSales
       parameters:
-      - in: query
+      - description: "The first day of the period, in the shop's time zone."
+        in: query
         name: from
         required: false
         schema:
@@ -11144,7 +11694,8 @@ paths:
           - string
           - "null"
           format: date
-      - in: query
+      - description: "The last day of the period, in the shop's time zone."
+        in: query
         name: until
         required: false
         schema:
@@ -11152,7 +11703,8 @@ paths:
           - string
           - "null"
           format: date
-      - in: query
+      - description: The sale ID to filter by.
+        in: query
         name: eventId
         required: false
         schema:
@@ -11160,7 +11712,8 @@ paths:
           - string
           - "null"
           format: uuid
-      - in: query
+      - description: The maximum number of rows per list.
+        in: query
         name: limit
         required: false
         schema:
@@ -11175,10 +11728,10 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/SalesReport"
-          description: The answer is a file instead if `Accept` is application/vnd.openxmlformats-officedocument.spreadsheetml.sheet.
+          description: The response is a file instead if `Accept` is application/vnd.openxmlformats-officedocument.spreadsheetml.sheet.
         default:
           $ref: "#/components/responses/Problem"
-      summary: "Report what was sold, by wine, customer, release and day"
+      summary: Retrieve the sales report
       tags:
       - SalesReport
       x-roles:
@@ -11188,20 +11741,22 @@ paths:
   /api/reports/vat:
     get:
       description: |-
-        The period is at most a year, and usually a quarter. `rates` count money on the day that it moved, as the payment statement does. A pick-up counts for the shop's country, and so does a parcel abroad that has the shop's rate. A row without `vatPercent` has the orders for which no rate was set.
+        Reports net revenue and VAT by country and rate, and the litres shipped to each country, for up to a year (typically a quarter). As in the payment statement, amounts count on the transaction date. Pick-ups, and international orders taxed at the shop's rate, count towards the shop's country. A row without `vatPercent` covers orders with no configured rate.
 
-        In `shipments`, `sent` has what was shipped on these days, including replacements. `refunded` has what was refunded on these days after it had been shipped, and is not deducted from `sent`. With the media type of `.xlsx`, the answer is a workbook that also has the litres of each wine.
+        In `shipments`, `sent` includes replacements. `refunded` is the shipped volume refunded in the period, and is not deducted from `sent`. Request the `.xlsx` media type for a workbook that also lists litres by wine.
 
         **Roles:** `SUPPORT`, `ACCOUNTING`, `ADMIN`.
       operationId: vatReportVat
       parameters:
-      - in: query
+      - description: "The first day of the period, in the shop's time zone."
+        in: query
         name: from
         required: true
         schema:
           type: string
           format: date
-      - in: query
+      - description: "The last day of the period, in the shop's time zone."
+        in: query
         name: until
         required: true
         schema:
@@ -11213,11 +11768,10 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/VatReport"
-          description: The answer is a file instead if `Accept` is application/vnd.openxmlformats-officedocument.spreadsheetml.sheet.
+          description: The response is a file instead if `Accept` is application/vnd.openxmlformats-officedocument.spreadsheetml.sheet.
         default:
           $ref: "#/components/responses/Problem"
-      summary: "Report net and VAT by country and rate, and the litres sent to each\
-        \ country"
+      summary: Retrieve the VAT report
       tags:
       - VatReport
       x-roles:
@@ -11227,7 +11781,7 @@ paths:
   /api/restock-subscriptions:
     get:
       description: |-
-        The newest notice comes first.
+        Returns subscriptions, newest first.
 
         **Roles:** `CUSTOMER`.
       operationId: restockSubscriptionAll
@@ -11242,7 +11796,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: List the customer's restock notices
+      summary: List your back-in-stock subscriptions
       tags:
       - RestockSubscription
       x-roles:
@@ -11250,14 +11804,15 @@ paths:
   /api/restock-subscriptions/unsubscribe:
     get:
       description: |-
-        The answer is an HTML page that asks for confirmation. Nothing changes.
+        Returns an HTML confirmation page, without unsubscribing.
 
-        **Roles:** none; the call needs no token.
+        **Roles:** none; no authentication is required.
 
         **Problem codes:** 400 `INVALID_LINK`.
       operationId: unsubscribeAsk
       parameters:
-      - in: query
+      - description: The token from the emailed link.
+        in: query
         name: token
         required: false
         schema:
@@ -11272,21 +11827,22 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
       security: []
-      summary: Get the page that offers to end a restock notice
+      summary: Show the back-in-stock unsubscribe page
       tags:
       - Unsubscribe
       x-problem-codes:
       - 400 INVALID_LINK
     post:
       description: |-
-        This is the one-click unsubscribe of RFC 8058, which pages of any origin may send, and which can be repeated. It also prevents new notices for that wine until the customer's next `PUT`. The answer is an HTML page.
+        One-click unsubscribe (RFC 8058). It is idempotent, accepts any origin and returns an HTML page. It also blocks new subscriptions to the product until the customer's next `PUT`.
 
-        **Roles:** none; the call needs no token.
+        **Roles:** none; no authentication is required.
 
         **Problem codes:** 400 `INVALID_LINK`.
       operationId: unsubscribeUnsubscribe
       parameters:
-      - in: query
+      - description: The token from the emailed link.
+        in: query
         name: token
         required: false
         schema:
@@ -11301,7 +11857,7 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
       security: []
-      summary: End a restock notice by the link in its mail
+      summary: Unsubscribe from back-in-stock emails
       tags:
       - Unsubscribe
       x-problem-codes:
@@ -11309,12 +11865,13 @@ paths:
   /api/sagas:
     get:
       description: |-
-        The newest saga comes first, and those that ended more than 90 days ago are not listed. `q` is an order's id or its last eight characters, a customer's or a product's id, a coupon code, or a part of a wine's name or of the reason for a cancellation. A line has `left`, its remaining quantity, once some of its bottles were cancelled or refunded.
+        Returns sagas, newest first, excluding those that ended more than 90 days ago.
 
         **Roles:** `ADMIN`.
       operationId: sagaSearch
       parameters:
-      - in: query
+      - description: The saga state to filter by.
+        in: query
         name: state
         required: false
         schema:
@@ -11332,12 +11889,14 @@ paths:
           - ROLLBACK_COUPON
           - ROLLBACK_STOCK
           - ORDER_CANCELED
-      - in: query
+      - description: True to return only stuck sagas.
+        in: query
         name: stuck
         required: false
         schema:
           type: boolean
-      - in: query
+      - description: The cancellation reason to filter by.
+        in: query
         name: reason
         required: false
         schema:
@@ -11354,12 +11913,16 @@ paths:
           - STOCK_LOST
           - WAIT_EXPIRED
           - SOLD_AT_COUNTER
-      - in: query
+      - description: "An order ID or its last eight characters, a customer or product\
+          \ ID, a coupon code, or part of a product name or cancellation reason."
+        in: query
         name: q
         required: false
         schema:
           type: string
-      - in: query
+      - description: "The zero-based page number, counted from `after` if given; defaults\
+          \ to 0."
+        in: query
         name: page
         required: false
         schema:
@@ -11367,7 +11930,8 @@ paths:
           format: int32
           maximum: 100000
           minimum: 0
-      - in: query
+      - description: "The page size, at most 100; defaults to 20."
+        in: query
         name: size
         required: false
         schema:
@@ -11375,7 +11939,9 @@ paths:
           format: int32
           maximum: 100
           minimum: 1
-      - in: query
+      - description: "The pagination cursor: the ID of the item after which the page\
+          \ starts."
+        in: query
         name: after
         required: false
         schema:
@@ -11392,7 +11958,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Search the sagas
+      summary: List sagas
       tags:
       - Saga
       x-roles:
@@ -11400,7 +11966,7 @@ paths:
   /api/sagas/summary:
     get:
       description: |-
-        The sagas that ended are counted for each minute of the last hour.
+        Counts open sagas by state, and ended sagas per minute for the last hour.
 
         **Roles:** `ADMIN`.
       operationId: sagaSummary
@@ -11413,7 +11979,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: "Count the open sagas, and those that have just ended"
+      summary: Retrieve saga counts
       tags:
       - Saga
       x-roles:
@@ -11421,14 +11987,15 @@ paths:
   /api/sagas/{orderId}:
     get:
       description: |-
-        The messages of the log follow `docs/asyncapi.yaml`. After 90 days, the log has only the entries of the timeline.
+        Returns an order's saga and its log. See `docs/asyncapi.yaml` for the message formats. After 90 days, the log retains only timeline entries.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `ORDER_NOT_FOUND`.
       operationId: sagaFind
       parameters:
-      - in: path
+      - description: The order ID.
+        in: path
         name: orderId
         required: true
         schema:
@@ -11443,7 +12010,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: "Get the saga of an order, with its log"
+      summary: Retrieve a saga
       tags:
       - Saga
       x-problem-codes:
@@ -11453,14 +12020,15 @@ paths:
   /api/sagas/{orderId}/cancel:
     post:
       description: |-
-        The customer gets `message`. `GET /api/sagas/{orderId}/preview` shows the effect beforehand. `WRONG_STATUS` has the saga's `state`.
+        Cancels the order and shows `message` to the customer. Preview the effect with `GET /api/sagas/{orderId}/preview`. A `WRONG_STATUS` error includes the saga's `state`.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `ORDER_NOT_FOUND`; 409 `WRONG_STATUS`.
       operationId: sagaCancel
       parameters:
-      - in: path
+      - description: The order ID.
+        in: path
         name: orderId
         required: true
         schema:
@@ -11481,7 +12049,7 @@ paths:
           description: Accepted
         default:
           $ref: "#/components/responses/Problem"
-      summary: Cancel an order at its saga
+      summary: Cancel a saga
       tags:
       - Saga
       x-problem-codes:
@@ -11492,14 +12060,15 @@ paths:
   /api/sagas/{orderId}/pause:
     post:
       description: |-
-        `GET /api/sagas/{orderId}/preview` shows the effect beforehand. `WRONG_STATUS` has the saga's `state`.
+        Preview the effect with `GET /api/sagas/{orderId}/preview`. A `WRONG_STATUS` error includes the saga's `state`.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `ORDER_NOT_FOUND`; 409 `WRONG_STATUS`.
       operationId: sagaPause
       parameters:
-      - in: path
+      - description: The order ID.
+        in: path
         name: orderId
         required: true
         schema:
@@ -11530,20 +12099,22 @@ paths:
   /api/sagas/{orderId}/preview:
     get:
       description: |-
-        Nothing changes. The answer has the state after `RETRY`, `CANCEL`, `PAUSE` or `RESUME`, the messages that the action `sends`, and the steps that it `undoesThen`.
+        Performs a dry run. Returns the resulting state, the messages to be sent (`sends`) and the steps to be compensated (`undoesThen`).
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `ORDER_NOT_FOUND`; 409 `WRONG_STATUS`.
       operationId: sagaPreview
       parameters:
-      - in: path
+      - description: The order ID.
+        in: path
         name: orderId
         required: true
         schema:
           type: string
           format: uuid
-      - in: query
+      - description: The action to preview.
+        in: query
         name: action
         required: true
         schema:
@@ -11553,7 +12124,8 @@ paths:
           - CANCEL
           - PAUSE
           - RESUME
-      - in: query
+      - description: The operator's reason for the action.
+        in: query
         name: reason
         required: false
         schema:
@@ -11569,7 +12141,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: See what an action would do to a saga
+      summary: Preview a saga action
       tags:
       - Saga
       x-problem-codes:
@@ -11580,14 +12152,15 @@ paths:
   /api/sagas/{orderId}/resume:
     post:
       description: |-
-        `GET /api/sagas/{orderId}/preview` shows the effect beforehand. `WRONG_STATUS` has the saga's `state`.
+        Preview the effect with `GET /api/sagas/{orderId}/preview`. A `WRONG_STATUS` error includes the saga's `state`.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `ORDER_NOT_FOUND`; 409 `WRONG_STATUS`.
       operationId: sagaResume
       parameters:
-      - in: path
+      - description: The order ID.
+        in: path
         name: orderId
         required: true
         schema:
@@ -11618,14 +12191,15 @@ paths:
   /api/sagas/{orderId}/retry:
     post:
       description: |-
-        `GET /api/sagas/{orderId}/preview` shows the effect beforehand. `WRONG_STATUS` has the saga's `state`.
+        Resends the pending command. Preview the effect with `GET /api/sagas/{orderId}/preview`. A `WRONG_STATUS` error includes the saga's `state`.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `ORDER_NOT_FOUND`; 409 `WRONG_STATUS`.
       operationId: sagaRetry
       parameters:
-      - in: path
+      - description: The order ID.
+        in: path
         name: orderId
         required: true
         schema:
@@ -11645,7 +12219,7 @@ paths:
           description: Accepted
         default:
           $ref: "#/components/responses/Problem"
-      summary: Send the pending command of a saga again
+      summary: Retry a saga step
       tags:
       - Saga
       x-problem-codes:
@@ -11656,9 +12230,9 @@ paths:
   /api/ses/notifications:
     post:
       description: |-
-        The request has no token. Amazon SNS has to have signed the message within the last two hours, for one of the topics in `winemall.mail.feedback.topics`. A permanent bounce or a complaint suppresses the address. A refused message changes nothing. After a 503, SNS delivers it again.
+        Authenticated by an Amazon SNS signature instead of a token. The message must have been signed within the last two hours, for a topic in `winemall.mail.feedback.topics`. A permanent bounce or a complaint suppresses the address. A rejected message has no effect. SNS retries after a 503.
 
-        **Roles:** none; the call needs no token.
+        **Roles:** none; no authentication is required.
 
         **Problem codes:** 401 `BAD_SIGNATURE`, `SIGNATURE_EXPIRED`; 403 `UNKNOWN_TOPIC`; 409 `ALREADY_RECEIVED`.
       operationId: sesNotificationReceive
@@ -11675,7 +12249,7 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
       security: []
-      summary: Receive Amazon's signed report of a bounce or a complaint
+      summary: Receive an Amazon SES bounce or complaint
       tags:
       - SesNotification
       x-problem-codes:
@@ -11686,9 +12260,9 @@ paths:
   /api/session:
     delete:
       description: |-
-        The login ends, and its cookies are removed.
+        Logs out and clears the session cookies.
 
-        **Roles:** none; the call needs no token.
+        **Roles:** none; no authentication is required.
       operationId: sessionLogout
       responses:
         "204":
@@ -11696,14 +12270,14 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
       security: []
-      summary: Log a browser out
+      summary: End a browser session
       tags:
       - Session
     post:
       description: |-
-        This works like `POST /api/auth/login`, but keeps the tokens in cookies. A new login ends the one that the browser had before.
+        Works like `POST /api/auth/login`, but stores the tokens in cookies. Ends the browser's previous session.
 
-        **Roles:** none; the call needs no token.
+        **Roles:** none; no authentication is required.
 
         **Problem codes:** 401 `BAD_CREDENTIALS`, `CODE_REQUIRED`, `WRONG_SECOND_FACTOR`; 403 `ACCOUNT_BLOCKED`; 429 `LOGIN_LOCKED`.
       operationId: sessionLogin
@@ -11719,7 +12293,7 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
       security: []
-      summary: Log a browser in with a password
+      summary: Create a browser session
       tags:
       - Session
       x-problem-codes:
@@ -11731,9 +12305,9 @@ paths:
   /api/session/link:
     post:
       description: |-
-        This is for the browser that `POST /api/session/providers/{id}/code` did not log in. It sends the address and the password of the existing account, and is then logged in to it.
+        Use this when `POST /api/session/providers/{id}/code` did not log the browser in. Send an existing account's email address and password to link it and log in.
 
-        **Roles:** none; the call needs no token.
+        **Roles:** none; no authentication is required.
 
         **Problem codes:** 401 `BAD_CREDENTIALS`, `PROVIDER_LOGIN_FAILED`; 403 `ACCOUNT_BLOCKED`, `PASSWORD_REQUIRED`; 429 `LOGIN_LOCKED`.
       operationId: providerLinkProvider
@@ -11749,7 +12323,7 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
       security: []
-      summary: Link a provider's login to an existing account
+      summary: Link a login provider
       tags:
       - Provider
       x-problem-codes:
@@ -11761,9 +12335,9 @@ paths:
   /api/session/passkey:
     post:
       description: |-
-        A passkey is a discoverable credential of WebAuthn, whose device has to verify its user. It needs neither a password nor a code. The answer has the cookies of a login. Send the `challenge` as it was given, and all other bytes in base64url without padding.
+        A passkey is a discoverable WebAuthn credential with user verification, so no password or code is required. The response sets the session cookies. Send `challenge` unchanged, and all binary values in unpadded base64url.
 
-        **Roles:** none; the call needs no token.
+        **Roles:** none; no authentication is required.
 
         **Problem codes:** 401 `PASSKEY_REFUSED`, `PASSKEY_UNKNOWN`; 403 `ACCOUNT_BLOCKED`.
       operationId: passkeyLogin
@@ -11779,7 +12353,7 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
       security: []
-      summary: Log a browser in with a passkey
+      summary: Log in with a passkey
       tags:
       - Passkey
       x-problem-codes:
@@ -11789,9 +12363,9 @@ paths:
   /api/session/passkey/challenge:
     post:
       description: |-
-        The answer is for `navigator.credentials.get`. Give the UTF-8 bytes of `challenge` to the device, and send the text back with its answer. A challenge counts once, within 10 minutes.
+        Returns options for `navigator.credentials.get`. Pass the UTF-8 bytes of `challenge` to the authenticator, and send the original string back with its response. A challenge is single-use and expires after 10 minutes.
 
-        **Roles:** none; the call needs no token.
+        **Roles:** none; no authentication is required.
       operationId: passkeyBeginLogin
       responses:
         "200":
@@ -11803,20 +12377,21 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
       security: []
-      summary: Begin a login with a passkey
+      summary: Start a passkey login
       tags:
       - Passkey
   /api/session/providers/{id}:
     post:
       description: |-
-        Send the browser to `url`, the provider's page, which sends it back to `/login/{id}?code=&state=`.
+        Redirect the browser to `url`. The provider redirects back to `/login/{id}?code=&state=`.
 
-        **Roles:** none; the call needs no token.
+        **Roles:** none; no authentication is required.
 
         **Problem codes:** 404 `NOT_FOUND`; 503 `PROVIDER_UNAVAILABLE`.
       operationId: providerBeginAtProvider
       parameters:
-      - in: path
+      - description: The provider ID.
+        in: path
         name: id
         required: true
         schema:
@@ -11831,7 +12406,7 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
       security: []
-      summary: Begin a login at a provider
+      summary: Start a provider login
       tags:
       - Provider
       x-problem-codes:
@@ -11840,14 +12415,15 @@ paths:
   /api/session/providers/{id}/code:
     post:
       description: |-
-        The browser that began the login can call this once, within 10 minutes. The outcome `LOGGED_IN` comes with the cookies. `ADDRESS_KNOWN` means that an account has this address, or that a new password has removed the account's link to the provider. Otherwise the outcome is `UNKNOWN`. Staff and members with a second factor get `PASSWORD_REQUIRED`.
+        The browser that started the login can call this once, within 10 minutes. The outcome `LOGGED_IN` sets the session cookies. `ADDRESS_KNOWN` means that an account has this address, or that a password change removed the account's link to the provider. Otherwise the outcome is `UNKNOWN`. Staff and users with two-factor authentication receive `PASSWORD_REQUIRED`.
 
-        **Roles:** none; the call needs no token.
+        **Roles:** none; no authentication is required.
 
         **Problem codes:** 401 `PROVIDER_LOGIN_FAILED`; 403 `ACCOUNT_BLOCKED`, `PASSWORD_REQUIRED`; 404 `NOT_FOUND`; 503 `PROVIDER_UNAVAILABLE`.
       operationId: providerReturnFromProvider
       parameters:
-      - in: path
+      - description: The provider ID.
+        in: path
         name: id
         required: true
         schema:
@@ -11868,7 +12444,7 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
       security: []
-      summary: Finish a login at a provider
+      summary: Complete a provider login
       tags:
       - Provider
       x-problem-codes:
@@ -11880,9 +12456,9 @@ paths:
   /api/session/refresh:
     post:
       description: |-
-        This works like `POST /api/auth/refresh`, but with cookies. The refresh token that was used last is accepted for another 30 seconds. A retry with the same random `Idempotency-Key` header of 16 to 64 letters, digits or hyphens is accepted until the new token is used.
+        Works like `POST /api/auth/refresh`, but with cookies. The previous refresh token has a 30-second grace period. A retry with the same random `Idempotency-Key` header of 16 to 64 letters, digits or hyphens is accepted until the new token is used.
 
-        **Roles:** none; the call needs no token.
+        **Roles:** none; no authentication is required.
 
         **Problem codes:** 401 `BAD_CREDENTIALS`, `REFRESH_REUSED`.
       operationId: sessionRefresh
@@ -11892,7 +12468,7 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
       security: []
-      summary: Renew the login of a browser
+      summary: Refresh a browser session
       tags:
       - Session
       x-problem-codes:
@@ -11901,9 +12477,9 @@ paths:
   /api/session/sign-up:
     post:
       description: |-
-        This is for the browser that `POST /api/session/providers/{id}/code` did not log in. It is then logged in to a new account, whose profile has `passwordless: true` until a password is set through a reset. If the provider has confirmed the address of an unclaimed account, the call claims that account.
+        Use this when `POST /api/session/providers/{id}/code` did not log the browser in. Creates an account and logs in. The profile has `passwordless: true` until a password is set through a reset. If the provider has verified an unclaimed account's email address, that account is claimed instead.
 
-        **Roles:** none; the call needs no token.
+        **Roles:** none; no authentication is required.
 
         **Problem codes:** 401 `PROVIDER_LOGIN_FAILED`; 403 `ACCOUNT_BLOCKED`, `PASSWORD_REQUIRED`, `UNDER_AGE`; 409 `EMAIL_TAKEN`.
       operationId: providerSignUpWithProvider
@@ -11919,7 +12495,7 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
       security: []
-      summary: Create an account for a provider's login
+      summary: Sign up with a provider
       tags:
       - Provider
       x-problem-codes:
@@ -11931,7 +12507,7 @@ paths:
   /api/settings:
     get:
       description: |-
-        `settings` has all sections and a `version`, which a call that saves a section takes as `basedOn`. `proposals` has the usual values of each known country.
+        Returns all sections and their `version`, to send as `basedOn` when updating a section. `proposals` lists suggested values for each known country.
 
         **Roles:** `ADMIN`.
       operationId: settingsFind
@@ -11944,7 +12520,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Get the shop's settings
+      summary: Retrieve shop settings
       tags:
       - Settings
       x-roles:
@@ -11952,7 +12528,7 @@ paths:
   /api/settings/age:
     put:
       description: |-
-        `value` is the whole section, and `basedOn` is the `version` that was read.
+        Send the complete section as `value`, and the `version` you last read as `basedOn`.
 
         **Roles:** `ADMIN`.
 
@@ -11973,7 +12549,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Save what needs a proof of age
+      summary: Update age verification settings
       tags:
       - Settings
       x-problem-codes:
@@ -11983,12 +12559,14 @@ paths:
   /api/settings/changes:
     get:
       description: |-
-        Each change says who has saved which section.
+        Returns who changed which section, newest first.
 
         **Roles:** `ADMIN`.
       operationId: settingsChanges
       parameters:
-      - in: query
+      - description: "The zero-based page number, counted from `after` if given; defaults\
+          \ to 0."
+        in: query
         name: page
         required: false
         schema:
@@ -11996,7 +12574,8 @@ paths:
           format: int32
           maximum: 100000
           minimum: 0
-      - in: query
+      - description: "The page size, at most 100; defaults to 20."
+        in: query
         name: size
         required: false
         schema:
@@ -12004,7 +12583,9 @@ paths:
           format: int32
           maximum: 100
           minimum: 1
-      - in: query
+      - description: "The pagination cursor: the ID of the item after which the page\
+          \ starts."
+        in: query
         name: after
         required: false
         schema:
@@ -12021,7 +12602,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: "List the changes of the settings, newest first"
+      summary: List settings changes
       tags:
       - Settings
       x-roles:
@@ -12029,11 +12610,11 @@ paths:
   /api/settings/delivery:
     put:
       description: |-
-        If there are `zones`, at most 30, they apply instead of `cost`, `freeFrom` and `countries`. Empty `countries` mean all. `postalCodes` are up to 200 beginnings (`63`) or ranges (`63000..63644`) in one country. `prices` are those of 1 to 12 ever larger parcels of `upTo` bottles, and the last may be for any number. The answer is 400 for an entry with which no code of that country can begin, and for zones that overlap unless one is narrower.
+        `zones` (up to 30) override `cost`, `freeFrom` and `countries`. An empty `countries` means all countries. `postalCodes` lists up to 200 prefixes (`63`) or ranges (`63000..63644`) in one country. `prices` lists 1 to 12 rates by ascending parcel size (`upTo` bottles); the last can be unlimited. Returns 400 if a pattern cannot match any postal code in its country, or if zones overlap and neither is narrower.
 
-        A zone's `vat` is the shop's rate, a `percent` of its own, or an export without VAT, which the shop's own country cannot be. A zone without `vat` keeps that of the saved zone with the same places, or else with the same name.
+        A zone's `vat` is the shop's rate, its own `percent`, or a VAT-exempt export (not allowed for the shop's country). If omitted, it is taken from the saved zone with the same area, or otherwise the same name.
 
-        `value` is the whole section, and `basedOn` is the `version` that was read.
+        Send the complete section as `value`, and the `version` you last read as `basedOn`.
 
         **Roles:** `ADMIN`.
 
@@ -12054,7 +12635,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Save the cost and the countries of delivery
+      summary: Update delivery settings
       tags:
       - Settings
       x-problem-codes:
@@ -12064,7 +12645,7 @@ paths:
   /api/settings/delivery/previews:
     post:
       description: |-
-        Nothing is saved. An entry without `range` is not understood. `level` is `PREFIX`, or the British `AREA`, `DISTRICT` or `SECTOR`. `conflictsWith` is the index of a zone that overlaps this one while neither is narrower, and `place.zone` is the index of the zone of `place`.
+        Validates draft zones and finds the zone for a test destination, without saving. A postal code pattern without `range` is invalid. `conflictsWith` and `place.zone` are indexes into `zones`.
 
         **Roles:** `ADMIN`.
       operationId: settingsPreviewZones
@@ -12083,8 +12664,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: "Check the places of delivery zones, and find the zone of a postal\
-        \ code"
+      summary: Preview delivery zones
       tags:
       - Settings
       x-roles:
@@ -12092,7 +12672,7 @@ paths:
   /api/settings/invoices:
     put:
       description: |-
-        Each payment that is booked while `enabled` is true gets an invoice. Invoices need the seller's particulars, and a `vatNumber` unless these have a `businessNumber`. A `prefix` has capital letters, digits and hyphens, and a new one begins a new series of numbers. `value` is the whole section, and `basedOn` is the `version` that was read.
+        Each payment booked while `enabled` is true gets an invoice. Invoicing requires the business details, and a `vatNumber` unless they include a `businessNumber`. `prefix` accepts capital letters, digits and hyphens; a new prefix starts a new number sequence. Send the complete section as `value`, and the `version` you last read as `basedOn`.
 
         **Roles:** `ADMIN`.
 
@@ -12113,7 +12693,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: "Turn invoices on or off, and save what they say"
+      summary: Update invoicing settings
       tags:
       - Settings
       x-problem-codes:
@@ -12124,7 +12704,7 @@ paths:
   /api/settings/languages:
     put:
       description: |-
-        The main language is the first of `offered`. A member whose `locale` is not among them gets mails and timelines in the main language. `value` is the whole section, and `basedOn` is the `version` that was read.
+        The first language in `offered` is the default, which is used for emails and timelines if a customer's `locale` is not offered. Send the complete section as `value`, and the `version` you last read as `basedOn`.
 
         **Roles:** `ADMIN`.
 
@@ -12145,7 +12725,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Save the languages of pages and mails
+      summary: Update languages
       tags:
       - Settings
       x-problem-codes:
@@ -12155,7 +12735,7 @@ paths:
   /api/settings/limits:
     put:
       description: |-
-        `value` is the whole section, and `basedOn` is the `version` that was read.
+        Sets the limits on unpaid orders and backorders. Send the complete section as `value`, and the `version` you last read as `basedOn`.
 
         **Roles:** `ADMIN`.
 
@@ -12176,7 +12756,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Save the limits of unpaid and reserved orders
+      summary: Update order limits
       tags:
       - Settings
       x-problem-codes:
@@ -12186,7 +12766,7 @@ paths:
   /api/settings/look:
     put:
       description: |-
-        `logo` and `picture` are names from `POST /api/settings/pictures`. `value` is the whole section, and `basedOn` is the `version` that was read.
+        Sets the shop's name, logo, colour and home page. Upload `logo` and `picture` with `POST /api/settings/pictures` first. Send the complete section as `value`, and the `version` you last read as `basedOn`.
 
         **Roles:** `ADMIN`.
 
@@ -12207,7 +12787,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: "Save the shop's name, logo, colour and first page"
+      summary: Update branding
       tags:
       - Settings
       x-problem-codes:
@@ -12217,7 +12797,7 @@ paths:
   /api/settings/merchant:
     put:
       description: |-
-        `value` is the whole section, and `basedOn` is the `version` that was read.
+        Send the complete section as `value`, and the `version` you last read as `basedOn`.
 
         **Roles:** `ADMIN`.
 
@@ -12238,7 +12818,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Save the seller's particulars
+      summary: Update business details
       tags:
       - Settings
       x-problem-codes:
@@ -12249,7 +12829,7 @@ paths:
   /api/settings/opening:
     put:
       description: |-
-        The shop cannot open without the seller's particulars. While `GET /api/opening` lists a gap, the request to open for the first time gets `CHECKLIST_INCOMPLETE` with `gaps`. `value` is the whole section, and `basedOn` is the `version` that was read.
+        Opening requires the business details. The first opening fails with `CHECKLIST_INCOMPLETE` and `gaps` until the checklist at `GET /api/opening` is complete. Send the complete section as `value`, and the `version` you last read as `basedOn`.
 
         **Roles:** `ADMIN`.
 
@@ -12270,7 +12850,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: "Open the shop, or close it to visitors"
+      summary: Open or close the shop
       tags:
       - Settings
       x-problem-codes:
@@ -12282,9 +12862,7 @@ paths:
   /api/settings/pickup:
     put:
       description: |-
-        A store's new address is mailed to the customers who are still to come there. A removed store stays in `removedStores`, and cannot be removed while unfinished orders name it. Turning pick-up off gets `NO_WAY_TO_PAY` if it would take away the last payment method that works for all customers.
-
-        `value` is the whole section, and `basedOn` is the `version` that was read.
+        If a store's address changes, customers with pending pick-ups there are emailed. A store with open orders cannot be removed; removed stores remain in `removedStores`. Disabling pick-up fails with `NO_WAY_TO_PAY` if no payment method would remain that works for all customers. Send the complete section as `value`, and the `version` you last read as `basedOn`.
 
         **Roles:** `ADMIN`.
 
@@ -12305,7 +12883,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Save the stores and their hours
+      summary: Update pick-up settings
       tags:
       - Settings
       x-problem-codes:
@@ -12317,7 +12895,7 @@ paths:
   /api/settings/pictures:
     post:
       description: |-
-        The body is a JPEG or PNG file of at most 4 million pixels. The `name` of the answer is for `logo` or `picture` in the section `look`, or for `picture` in the story of a sale event.
+        The body is a JPEG or PNG of up to 4 megapixels. To display it, save the returned `name` as `logo` or `picture` in the `look` settings, or as `picture` in a sale's story.
 
         **Roles:** `ADMIN`.
 
@@ -12339,7 +12917,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: "Upload a logo, or a picture for the first page or a sale event"
+      summary: Upload a shop image
       tags:
       - ShopPicture
       x-problem-codes:
@@ -12349,7 +12927,7 @@ paths:
   /api/settings/privacy:
     put:
       description: |-
-        A new wording becomes a new version, such as `2026-12-20.1`. `value` is the whole section, and `basedOn` is the `version` that was read.
+        Changed wording creates a new version, such as `2026-12-20.1`. Send the complete section as `value`, and the `version` you last read as `basedOn`.
 
         **Roles:** `ADMIN`.
 
@@ -12370,7 +12948,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Publish a new version of the privacy policy
+      summary: Publish the privacy policy
       tags:
       - Settings
       x-problem-codes:
@@ -12380,7 +12958,7 @@ paths:
   /api/settings/region:
     put:
       description: |-
-        The call also takes a `vatPercent`. The currency and the time zone cannot change once an order exists. `value` is the whole section, and `basedOn` is the `version` that was read.
+        Sets the country, time zone and currency, and optionally `vatPercent`. The currency and time zone are locked once an order exists. Send the complete section as `value`, and the `version` you last read as `basedOn`.
 
         **Roles:** `ADMIN`.
 
@@ -12401,7 +12979,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: "Save the country, the time zone and the currency"
+      summary: Update regional settings
       tags:
       - Settings
       x-problem-codes:
@@ -12413,7 +12991,7 @@ paths:
   /api/settings/terms:
     put:
       description: |-
-        A new wording becomes a new version, such as `2026-12-20.1`. `value` is the whole section, and `basedOn` is the `version` that was read.
+        Changed wording creates a new version, such as `2026-12-20.1`. Send the complete section as `value`, and the `version` you last read as `basedOn`.
 
         **Roles:** `ADMIN`.
 
@@ -12434,7 +13012,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Publish a new version of the terms of sale
+      summary: Publish the terms of sale
       tags:
       - Settings
       x-problem-codes:
@@ -12444,7 +13022,7 @@ paths:
   /api/settings/times-to-pay:
     put:
       description: |-
-        `value` is the whole section, and `basedOn` is the `version` that was read.
+        Send the complete section as `value`, and the `version` you last read as `basedOn`.
 
         **Roles:** `ADMIN`.
 
@@ -12465,7 +13043,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Save the times to pay
+      summary: Update payment windows
       tags:
       - Settings
       x-problem-codes:
@@ -12475,7 +13053,7 @@ paths:
   /api/settings/vat:
     put:
       description: |-
-        `value` is the whole section, and `basedOn` is the `version` that was read.
+        Send the complete section as `value`, and the `version` you last read as `basedOn`.
 
         **Roles:** `ADMIN`.
 
@@ -12496,7 +13074,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Save the VAT rate
+      summary: Update the VAT rate
       tags:
       - Settings
       x-problem-codes:
@@ -12506,9 +13084,7 @@ paths:
   /api/settings/ways-to-pay:
     put:
       description: |-
-        At least one payment method has no `groupIds`, and one has to work for all customers. The times are from `PT1M` to `P14D`. `TRANSFER` needs an account; without `account`, the earlier one stays. A `number` that begins with two letters and two digits has to be a valid IBAN. Another account needs a login of the last five minutes.
-
-        `value` is the whole section, and `basedOn` is the `version` that was read.
+        At least one method must have no `groupIds`, and one must work for all customers. Payment windows range from `PT1M` to `P14D`. `TRANSFER` requires a bank account; omit `account` to keep the current one. A `number` starting with two letters and two digits must be a valid IBAN. Changing the account requires step-up authentication: a login within the last five minutes. Send the complete section as `value`, and the `version` you last read as `basedOn`.
 
         **Roles:** `ADMIN`.
 
@@ -12529,7 +13105,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Save the payment methods
+      summary: Update payment methods
       tags:
       - Settings
       x-problem-codes:
@@ -12541,21 +13117,22 @@ paths:
   /api/shipments/imports:
     post:
       description: |-
-        The body is a file of at most 2,000 rows, with the fields `order`, `trackingNumber` and the optional `carrier`. The call ships the orders of the valid rows, with one parcel for each tracking number. `result` is `SHIPPED`, `UNCHANGED`, or the reason why the row was left out, such as `OWN_ORDER` for the caller's own order.
+        Marks the orders in a carrier's file as shipped, with one parcel per tracking number. The file has up to 2,000 rows with the fields `order`, `trackingNumber` and optionally `carrier`. Each row's `result` is `SHIPPED`, `UNCHANGED`, or the reason it was skipped, such as `OWN_ORDER` for the caller's own order.
 
-        A later file adds its parcels if the carrier is the same. A file never replaces a parcel, and does not repeat a shipment that was withdrawn. It leaves out a number that staff have corrected, or that belongs to another parcel.
+        Imports are idempotent. A later file adds parcels if the carrier matches, but never replaces a parcel or restores a cancelled shipment. Numbers that staff corrected or that belong to another parcel are skipped.
 
         **Roles:** `CELLAR`, `ADMIN`.
       operationId: shipmentImportImportFile
       parameters:
-      - in: query
+      - description: The default carrier for rows without one.
+        in: query
         name: carrier
         required: false
         schema:
           type: string
           maxLength: 100
           minLength: 0
-      - description: "The row with the titles, from 1; 0 if the file has none"
+      - description: "The header row number, starting at 1; 0 if there is none."
         in: query
         name: titleRow
         required: false
@@ -12564,7 +13141,7 @@ paths:
           - integer
           - "null"
           format: int32
-      - description: "Each field with the number of its column, from 1, as in `name:2,price:5`"
+      - description: "Maps fields to column numbers, starting at 1: `name:2,price:5`."
         in: query
         name: columns
         required: false
@@ -12588,7 +13165,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Import a carrier's file of tracking numbers
+      summary: Import tracking numbers
       tags:
       - ShipmentImport
       x-roles:
@@ -12597,12 +13174,12 @@ paths:
   /api/shipments/imports/columns:
     post:
       description: |-
-        The call changes nothing, and answers how the file would be read.
+        Returns the column mapping for a carrier's file without importing it.
 
         **Roles:** `CELLAR`, `ADMIN`.
       operationId: shipmentImportColumns
       parameters:
-      - description: "The row with the titles, from 1; 0 if the file has none"
+      - description: "The header row number, starting at 1; 0 if there is none."
         in: query
         name: titleRow
         required: false
@@ -12611,7 +13188,7 @@ paths:
           - integer
           - "null"
           format: int32
-      - description: "Each field with the number of its column, from 1, as in `name:2,price:5`"
+      - description: "Maps fields to column numbers, starting at 1: `name:2,price:5`."
         in: query
         name: columns
         required: false
@@ -12635,7 +13212,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Show the columns of a carrier's file
+      summary: Preview a tracking file's columns
       tags:
       - ShipmentImport
       x-roles:
@@ -12644,9 +13221,9 @@ paths:
   /api/shop:
     get:
       description: |-
-        The answer has the seller, the currency with the decimals of all amounts, whether the shop is in trial mode, the versions of the terms and the privacy policy, the shop's name and look, and whether it has opened. A shop that has not opened may lack the seller's particulars. `languages` lists those that the merchant offers to customers, the main one first.
+        Returns the shop's business details, branding, currency, languages, legal text versions, and launch and trial status. Business details may be missing until the shop opens.
 
-        **Roles:** none; the call needs no token.
+        **Roles:** none; no authentication is required.
       operationId: shopSeller
       responses:
         "200":
@@ -12658,18 +13235,19 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
       security: []
-      summary: Get the seller and the terms under which the shop sells
+      summary: Retrieve the shop
       tags:
       - Shop
   /api/shop/pictures/{name}:
     get:
       description: |-
-        The answer can be cached forever. An unknown name gets 404 `NOT_FOUND`.
+        Returns the logo, home page image or a sale event's image. The response can be cached indefinitely. An unknown name returns 404 `NOT_FOUND`.
 
-        **Roles:** none; the call needs no token.
+        **Roles:** none; no authentication is required.
       operationId: shopPicture
       parameters:
-      - in: path
+      - description: The image's file name.
+        in: path
         name: name
         required: true
         schema:
@@ -12689,19 +13267,19 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
       security: []
-      summary: "Get the shop's logo, or the picture of its first page or of a sale\
-        \ event"
+      summary: Download a shop image
       tags:
       - Shop
   /api/shop/privacy:
     get:
       description: |-
-        Without `version`, the answer has the version that is in force. `versions` lists all, and any other gets 404 `NOT_FOUND`.
+        Returns 404 `NOT_FOUND` for a version not listed in `versions`.
 
-        **Roles:** none; the call needs no token.
+        **Roles:** none; no authentication is required.
       operationId: shopPrivacy
       parameters:
-      - in: query
+      - description: The version to retrieve; defaults to the current one.
+        in: query
         name: version
         required: false
         schema:
@@ -12716,18 +13294,19 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
       security: []
-      summary: Get the privacy policy
+      summary: Retrieve the privacy policy
       tags:
       - Shop
   /api/shop/terms:
     get:
       description: |-
-        Without `version`, the answer has the version that is in force. `versions` lists all, and any other gets 404 `NOT_FOUND`.
+        Returns 404 `NOT_FOUND` for a version not listed in `versions`.
 
-        **Roles:** none; the call needs no token.
+        **Roles:** none; no authentication is required.
       operationId: shopTerms
       parameters:
-      - in: query
+      - description: The version to retrieve; defaults to the current one.
+        in: query
         name: version
         required: false
         schema:
@@ -12742,18 +13321,20 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
       security: []
-      summary: Get the terms of sale
+      summary: Retrieve the terms of sale
       tags:
       - Shop
   /api/staff:
     get:
       description: |-
-        The status of a member of staff is `INVITED` or `ACTIVE`.
+        Returns both `INVITED` and `ACTIVE` staff members.
 
         **Roles:** `ADMIN`.
       operationId: staffStaff
       parameters:
-      - in: query
+      - description: "The zero-based page number, counted from `after` if given; defaults\
+          \ to 0."
+        in: query
         name: page
         required: false
         schema:
@@ -12761,7 +13342,8 @@ paths:
           format: int32
           maximum: 100000
           minimum: 0
-      - in: query
+      - description: "The page size, at most 100; defaults to 20."
+        in: query
         name: size
         required: false
         schema:
@@ -12769,7 +13351,9 @@ paths:
           format: int32
           maximum: 100
           minimum: 1
-      - in: query
+      - description: "The pagination cursor: the ID of the item after which the page\
+          \ starts."
+        in: query
         name: after
         required: false
         schema:
@@ -12786,14 +13370,14 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: List the staff
+      summary: List staff
       tags:
       - Staff
       x-roles:
       - ADMIN
     post:
       description: |-
-        The member is mailed the link `/staff-invitation?token=`, which is valid for seven days. A member who is already staff gets the new role at once. The call needs a login of the last five minutes.
+        Emails a `/staff-invitation?token=` link, valid for seven days. Existing staff receive the new role immediately. Requires a login within the last five minutes (step-up authentication).
 
         **Roles:** `ADMIN`.
 
@@ -12814,7 +13398,7 @@ paths:
           description: Created
         default:
           $ref: "#/components/responses/Problem"
-      summary: "Invite a member to the staff, or change a role"
+      summary: Invite a staff member or change a role
       tags:
       - Staff
       x-problem-codes:
@@ -12826,7 +13410,7 @@ paths:
   /api/staff/acceptances:
     post:
       description: |-
-        The invited member sends the token of the mailed link. The role takes effect with the next access token.
+        The invited user sends the token from the emailed link. The role takes effect with the next access token.
 
         **Roles:** `CUSTOMER`.
 
@@ -12843,7 +13427,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
-      summary: Accept an invitation to the staff
+      summary: Accept a staff invitation
       tags:
       - Staff
       x-problem-codes:
@@ -12855,12 +13439,14 @@ paths:
   /api/staff/changes:
     get:
       description: |-
-        The newest change comes first.
+        Returns role changes, newest first.
 
         **Roles:** `ADMIN`.
       operationId: staffChanges
       parameters:
-      - in: query
+      - description: "The zero-based page number, counted from `after` if given; defaults\
+          \ to 0."
+        in: query
         name: page
         required: false
         schema:
@@ -12868,7 +13454,8 @@ paths:
           format: int32
           maximum: 100000
           minimum: 0
-      - in: query
+      - description: "The page size, at most 100; defaults to 20."
+        in: query
         name: size
         required: false
         schema:
@@ -12876,7 +13463,9 @@ paths:
           format: int32
           maximum: 100
           minimum: 1
-      - in: query
+      - description: "The pagination cursor: the ID of the item after which the page\
+          \ starts."
+        in: query
         name: after
         required: false
         schema:
@@ -12893,7 +13482,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: List who has changed whose role
+      summary: List role changes
       tags:
       - Staff
       x-roles:
@@ -12901,14 +13490,15 @@ paths:
   /api/staff/{id}:
     delete:
       description: |-
-        The account stays, as that of a customer. The call needs a login of the last five minutes.
+        The account becomes a customer account. Requires a login within the last five minutes (step-up authentication).
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 401 `INSUFFICIENT_USER_AUTHENTICATION`; 404 `NOT_FOUND`; 409 `LAST_ADMINISTRATOR`.
       operationId: staffRemove
       parameters:
-      - in: path
+      - description: The user ID.
+        in: path
         name: id
         required: true
         schema:
@@ -12919,7 +13509,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
-      summary: Take a member's role away
+      summary: Remove a staff member
       tags:
       - Staff
       x-problem-codes:
@@ -12931,14 +13521,15 @@ paths:
   /api/staff/{id}/second-factor:
     delete:
       description: |-
-        The member's logins end, and all passkeys are removed. The id may be a customer's, and the caller's own gets 403. The call needs a login of the last five minutes.
+        Removes the second factor and all passkeys of a staff member or customer, and revokes their sessions. Returns 403 for your own ID. Requires a login within the last five minutes (step-up authentication).
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 401 `INSUFFICIENT_USER_AUTHENTICATION`; 404 `NOT_FOUND`.
       operationId: secondFactorReset
       parameters:
-      - in: path
+      - description: The user ID.
+        in: path
         name: id
         required: true
         schema:
@@ -12949,7 +13540,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
-      summary: Remove the second factor of a member of staff
+      summary: Reset a user's two-factor authentication
       tags:
       - SecondFactor
       x-problem-codes:
@@ -12960,12 +13551,13 @@ paths:
   /api/stores:
     get:
       description: |-
-        These are the stores that take orders. With `all=true` the call lists all stores, because earlier orders may name one that is closed or removed.
+        Returns the stores that accept orders, or an empty list if pick-up is disabled. Use `all=true` to resolve the stores of existing orders.
 
         **Roles:** `CUSTOMER`, `CELLAR`, `SUPPORT`, `ACCOUNTING`, `ADMIN`.
       operationId: fulfilmentStores
       parameters:
-      - in: query
+      - description: "Whether to list all stores, including closed and removed ones."
+        in: query
         name: all
         required: false
         schema:
@@ -12982,7 +13574,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: List the stores in which orders can be collected
+      summary: List pick-up stores
       tags:
       - Fulfilment
       x-roles:
@@ -12994,7 +13586,7 @@ paths:
   /api/today:
     get:
       description: |-
-        `sales` and `yesterday` have the sums that the payment statement has for that day in the shop's time zone.
+        Returns sales totals and counts of orders awaiting fulfilment. `sales` and `yesterday` match the payment statement for those days in the shop's time zone.
 
         **Roles:** `CELLAR`, `SUPPORT`, `ADMIN`.
       operationId: todayToday
@@ -13007,7 +13599,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: "Get the day's sales, and what is to be packed"
+      summary: Retrieve today's summary
       tags:
       - Today
       x-roles:
@@ -13017,12 +13609,13 @@ paths:
   /api/users:
     get:
       description: |-
-        The answer is a list that has the member with this address, or is empty.
+        Returns a list with the matching user, or an empty list.
 
         **Roles:** `CELLAR`, `SUPPORT`, `ACCOUNTING`, `ADMIN`.
       operationId: memberFind
       parameters:
-      - in: query
+      - description: The exact email address.
+        in: query
         name: email
         required: true
         schema:
@@ -13038,7 +13631,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Find a member by e-mail address
+      summary: Find a user by email
       tags:
       - Member
       x-roles:
@@ -13048,16 +13641,16 @@ paths:
       - ADMIN
     post:
       description: |-
-        The password has 10 to 128 characters, and must not be easy to guess. `locale` is `ko` (the default), `en` or another language of the shop. `advertising: true` is the separate consent to advertising. A link that confirms the address is mailed.
+        Creates an account and emails a confirmation link. `locale` is `ko` (the default), `en` or another shop language. `advertising: true` gives marketing consent. `EMAIL_TAKEN` includes `unclaimed: true` if the address belongs to an imported account.
 
-        `EMAIL_TAKEN` has `unclaimed: true` if the address has an imported account. If the shop asks for a proof of work, `PROOF_REQUIRED` has an ALTCHA `challenge` for this address. Solve it, and send its payload as `proof`. A solution opens one account.
+        If the shop requires proof of work, `PROOF_REQUIRED` includes an ALTCHA `challenge` for this address. Solve it and send the payload as `proof`. Each solution is valid for one account.
 
-        **Roles:** none; the call needs no token.
+        **Roles:** none; no authentication is required.
 
         **Problem codes:** 400 `PASSWORD_TOO_COMMON`; 403 `PROOF_REQUIRED`; 409 `EMAIL_TAKEN`, `REQUEST_IN_PROGRESS`; 422 `IDEMPOTENCY_KEY_REUSED`.
       operationId: memberSignUp
       parameters:
-      - description: A repeated request with the same key has no second effect.
+      - description: A unique key that makes the request safe to retry.
         in: header
         name: Idempotency-Key
         schema:
@@ -13097,9 +13690,9 @@ paths:
   /api/users/confirmations:
     post:
       description: |-
-        The token is in the link `/confirm?token=`, which is mailed after a sign-up or a change of address. The answer is `EMAIL_TAKEN` also if another account has confirmed the same mailbox, where `a+x@` counts as `a@`. Until the address is confirmed, entries to sale events, coupon claims and backorders are refused with `EMAIL_NOT_CONFIRMED`.
+        Takes the token from the `/confirm?token=` link emailed after sign-up or an email change. Returns `EMAIL_TAKEN` if another account has confirmed the same mailbox (`a+x@` counts as `a@`). Until confirmation, sale entries, coupon claims and backorders are rejected with `EMAIL_NOT_CONFIRMED`.
 
-        **Roles:** none; the call needs no token.
+        **Roles:** none; no authentication is required.
 
         **Problem codes:** 400 `INVALID_LINK`; 409 `EMAIL_TAKEN`.
       operationId: memberConfirmEmail
@@ -13115,7 +13708,7 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
       security: []
-      summary: Confirm an e-mail address with the token of its link
+      summary: Confirm an email address
       tags:
       - Member
       x-problem-codes:
@@ -13124,7 +13717,7 @@ paths:
   /api/users/directory/entries:
     post:
       description: |-
-        A request can name at most 100 ids.
+        Accepts up to 100 IDs.
 
         **Roles:** `SUPPORT`, `ADMIN`.
       operationId: directoryDirectoryEntries
@@ -13145,7 +13738,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Get the directory's entries of some members
+      summary: Look up directory entries
       tags:
       - Directory
       x-roles:
@@ -13154,12 +13747,13 @@ paths:
   /api/users/directory/ids:
     get:
       description: |-
-        order-service builds `GET /api/customers/directory` from this call and `POST /api/users/directory/entries`.
+        order-service builds `GET /api/customers/directory` from this endpoint and `POST /api/users/directory/entries`.
 
         **Roles:** `SUPPORT`, `ADMIN`.
       operationId: directoryMatchingMembers
       parameters:
-      - in: query
+      - description: The customer group ID to filter by.
+        in: query
         name: group
         required: false
         schema:
@@ -13167,7 +13761,8 @@ paths:
           - string
           - "null"
           format: uuid
-      - in: query
+      - description: A filter on marketing consent or unclaimed accounts.
+        in: query
         name: only
         required: false
         schema:
@@ -13178,14 +13773,16 @@ paths:
           - CONSENTING
           - NOT_CONSENTING
           - UNCLAIMED
-      - in: query
+      - description: Whether to sort by name instead of newest first.
+        in: query
         name: byName
         required: false
         schema:
           type:
           - boolean
           - "null"
-      - in: query
+      - description: The maximum number of IDs to return; unlimited by default.
+        in: query
         name: limit
         required: false
         schema:
@@ -13203,7 +13800,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: List the ids of the members who match a filter
+      summary: List matching user IDs
       tags:
       - Directory
       x-roles:
@@ -13212,49 +13809,56 @@ paths:
   /api/users/imports:
     post:
       description: |-
-        The body is a file. The import sends no mail, stores 500 rows at a time, and changes nothing if it is repeated. All customers join the group with the name `group`, which is created if need be. A file can name 100 groups. An imported account is *unclaimed* until its owner has proved that they read its mailbox. It can be in groups and on the list of an allocation, but it has no login.
+        The body is a file. The import is idempotent, sends no email and commits in batches of 500 rows. All customers join the group named in `group`, which is created if necessary. A file can name up to 100 groups. An imported account is *unclaimed* until its owner verifies the email address. It can be in groups and on allocation lists, but cannot log in.
 
-        `consentsGivenWhere` (up to 200 characters) and `consentsGivenUntil` (a day, today at the latest) are given together. They are the merchant's statement, with which a consent without a date is imported. A refusal ends a consent even if its row is left out, unless the member has agreed in the shop more than a day after its date.
+        `consentsGivenWhere` (up to 200 characters) and `consentsGivenUntil` (a date, no later than today) must be sent together. They are the merchant's statement, which allows undated consents to be imported. An opt-out withdraws consent even if its row is skipped, unless the customer opted in through the shop more than a day after its date.
 
-        The answer has the first 100 rows of each remark:
+        The response includes the first 100 rows of each remark:
 
         - A row is not imported with `NO_ADDRESS`, `LEFT`, `NOT_CONFIRMED` or `SAME_MAILBOX`.
-        - Only a part of the row is left out with `UNUSABLE_NAME`, `CONSENT_WITHOUT_DATE`, `UNREADABLE_DATE`, `UNKNOWN_ANSWER`, `AGREED_SINCE`, `DECIDED_SINCE`, `GROUP_LEFT_OUT` or `NOTE_LEFT_OUT`.
-        - `REPEATED`, `CONSENT_ENDED`, `CONSENT_ENDED_BY_UNKNOWN_ANSWER` and `OLD_CONSENT` are only for information. An answer that is not understood ends a consent like a refusal, so look for that remark in a dry run.
+        - A row is partially imported with `UNUSABLE_NAME`, `CONSENT_WITHOUT_DATE`, `UNREADABLE_DATE`, `UNKNOWN_ANSWER`, `AGREED_SINCE`, `DECIDED_SINCE`, `GROUP_LEFT_OUT` or `NOTE_LEFT_OUT`.
+        - `REPEATED`, `CONSENT_ENDED`, `CONSENT_ENDED_BY_UNKNOWN_ANSWER` and `OLD_CONSENT` are informational. An unrecognised consent value is treated as an opt-out, so look for that remark in a dry run.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 409 `EMAIL_TAKEN`, `TOO_MANY_GROUPS`.
       operationId: customerImportImportCustomers
       parameters:
-      - in: query
+      - description: The name of a group to add all customers to; created if necessary.
+        in: query
         name: group
         required: false
         schema:
           type: string
-      - in: query
+      - description: The language for rows without one; the default depends on the
+          shop's country.
+        in: query
         name: locale
         required: false
         schema:
           type: string
-      - in: query
+      - description: Where undated marketing consents were collected; requires `consentsGivenUntil`.
+        in: query
         name: consentsGivenWhere
         required: false
         schema:
           type: string
-      - in: query
+      - description: The last day on which undated consents were collected; requires
+          `consentsGivenWhere`.
+        in: query
         name: consentsGivenUntil
         required: false
         schema:
           type: string
           format: date
-      - in: query
+      - description: Whether to report the result without importing anything.
+        in: query
         name: dryRun
         required: false
         schema:
           type: boolean
           default: false
-      - description: "The row with the titles, from 1; 0 if the file has none"
+      - description: "The header row number, starting at 1; 0 if there is none."
         in: query
         name: titleRow
         required: false
@@ -13263,7 +13867,7 @@ paths:
           - integer
           - "null"
           format: int32
-      - description: "Each field with the number of its column, from 1, as in `name:2,price:5`"
+      - description: "Maps fields to column numbers, starting at 1: `name:2,price:5`."
         in: query
         name: columns
         required: false
@@ -13287,7 +13891,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Import a file of customers
+      summary: Import customers
       tags:
       - CustomerImport
       x-problem-codes:
@@ -13298,12 +13902,12 @@ paths:
   /api/users/imports/columns:
     post:
       description: |-
-        The call changes nothing, and answers how the file would be read. The fields are `email`, which is required, `name`, `lastName`, `language`, `groups`, `note`, `consent`, `consentAt` and `unsubscribedAt`.
+        Returns the detected column mapping, without importing anything. The fields are `email`, which is required, `name`, `lastName`, `language`, `groups`, `note`, `consent`, `consentAt` and `unsubscribedAt`.
 
         **Roles:** `ADMIN`.
       operationId: customerImportCustomerColumns
       parameters:
-      - description: "The row with the titles, from 1; 0 if the file has none"
+      - description: "The header row number, starting at 1; 0 if there is none."
         in: query
         name: titleRow
         required: false
@@ -13312,7 +13916,7 @@ paths:
           - integer
           - "null"
           format: int32
-      - description: "Each field with the number of its column, from 1, as in `name:2,price:5`"
+      - description: "Maps fields to column numbers, starting at 1: `name:2,price:5`."
         in: query
         name: columns
         required: false
@@ -13336,7 +13940,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Show the columns of a file of customers
+      summary: Preview a customer file's columns
       tags:
       - CustomerImport
       x-roles:
@@ -13344,7 +13948,7 @@ paths:
   /api/users/lookups:
     post:
       description: |-
-        The answer lists the members who have one of these addresses or ids. A request can name at most 1,000 of each.
+        Returns the users that match up to 1,000 email addresses and 1,000 IDs.
 
         **Roles:** `SUPPORT`, `ACCOUNTING`, `ADMIN`.
       operationId: memberLookUp
@@ -13365,7 +13969,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Look up many members at once
+      summary: Look up users in bulk
       tags:
       - Member
       x-roles:
@@ -13375,7 +13979,7 @@ paths:
   /api/users/me:
     delete:
       description: |-
-        The call needs the member's password. All access tokens, unpaid orders, places on waitlists and links to login providers end. Paid orders are refunded if they are pick-ups or have no address.
+        Requires the password. Revokes all access tokens, cancels unpaid orders, and removes waitlist entries and provider links. Paid orders are refunded if they are for pick-up or have no address.
 
         **Roles:** `CUSTOMER`.
 
@@ -13392,7 +13996,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
-      summary: Delete the member's account
+      summary: Delete your account
       tags:
       - Member
       x-problem-codes:
@@ -13404,7 +14008,7 @@ paths:
       - CUSTOMER
     get:
       description: |-
-        A member may also have `advertisingConsentAt`, and the ids of their `groups`.
+        Returns the current user, including any marketing consent and group IDs.
 
         **Roles:** `CUSTOMER`.
       operationId: memberOwn
@@ -13417,14 +14021,14 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Get the member's profile
+      summary: Retrieve your profile
       tags:
       - Member
       x-roles:
       - CUSTOMER
     patch:
       description: |-
-        A new password needs `currentPassword`. It ends all logins, and removes all passkeys and links to providers.
+        Updates the name, language or password. A password change requires `currentPassword`, revokes all sessions, and removes all passkeys and provider links.
 
         **Roles:** `CUSTOMER`.
 
@@ -13445,7 +14049,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: "Change the member's name, language or password"
+      summary: Update your profile
       tags:
       - Member
       x-problem-codes:
@@ -13458,7 +14062,7 @@ paths:
   /api/users/me/advertising:
     put:
       description: |-
-        A consent counts once the member's address is confirmed. Each change is confirmed by a mail. A member whom the age check has found to be a minor gets `UNDER_AGE` for a consent, until the check is passed.
+        Consent takes effect once the email address is confirmed. Each change is confirmed by email. If age verification identified the user as a minor, opting in returns `UNDER_AGE` until they pass it.
 
         **Roles:** `CUSTOMER`.
 
@@ -13479,7 +14083,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Give or withdraw the consent to advertising
+      summary: Update your marketing consent
       tags:
       - Advertising
       x-problem-codes:
@@ -13489,7 +14093,7 @@ paths:
   /api/users/me/confirmations:
     post:
       description: |-
-        The answer is 429 after five requests in a day, or after ten links were sent to unconfirmed addresses of the same mailbox.
+        Returns 429 after five requests in a day, or after ten links were sent to unconfirmed addresses of the same mailbox.
 
         **Roles:** `CUSTOMER`.
       operationId: memberSendLinkAgain
@@ -13498,7 +14102,7 @@ paths:
           description: Accepted
         default:
           $ref: "#/components/responses/Problem"
-      summary: Send the confirmation link again
+      summary: Resend the confirmation email
       tags:
       - Member
       x-roles:
@@ -13506,7 +14110,7 @@ paths:
   /api/users/me/email:
     post:
       description: |-
-        The address changes when the new one is confirmed, and the old address gets a notice. A `passwordless` member whose address is not confirmed sends no password. That member must instead use the first access token of a login through a provider, within 10 minutes, or gets `FRESH_LOGIN_REQUIRED`.
+        The change takes effect when the new address is confirmed, and the old address is notified. A `passwordless` user with an unconfirmed address omits the password and must use the first access token of a provider login, within 10 minutes; otherwise the request returns `FRESH_LOGIN_REQUIRED`.
 
         **Roles:** `CUSTOMER`.
 
@@ -13523,7 +14127,7 @@ paths:
           description: Accepted
         default:
           $ref: "#/components/responses/Problem"
-      summary: Ask to change the member's e-mail address
+      summary: Request an email change
       tags:
       - Member
       x-problem-codes:
@@ -13537,7 +14141,7 @@ paths:
   /api/users/me/identification:
     get:
       description: |-
-        The `parameters` are for the agency's script, and the simulator has none. The answer is 503 also if the shop has no agency.
+        Returns the `parameters` for the identity verification provider's script; the simulator has none. Returns 503 if no provider is configured.
 
         **Roles:** `CUSTOMER`.
       operationId: identificationWindow
@@ -13550,16 +14154,16 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Get the parameters for the identification agency's window
+      summary: Start age verification
       tags:
       - Identification
       x-roles:
       - CUSTOMER
     post:
       description: |-
-        The member is then `adult`. Unless the setting `age.adultCheck` is `OFF`, a member's orders are refused with `ADULT_CHECK_REQUIRED` until this check is passed. If one person has several accounts, only one of them counts in each sale event and campaign, and the others get `INELIGIBLE` there.
+        Marks the user as `adult`. Until then, orders are rejected with `ADULT_CHECK_REQUIRED`, unless `age.adultCheck` is `OFF`. If a person has several accounts, only one is eligible for each sale event and campaign; the others receive `INELIGIBLE`.
 
-        `UNDER_AGE` also ends a consent to advertising. `IDENTIFICATION_INCOMPLETE` means that the certificate gives no connecting information (CI), and that another certificate may work.
+        `UNDER_AGE` also withdraws marketing consent. `IDENTIFICATION_INCOMPLETE` means that the certificate has no connecting information (CI); another certificate may work.
 
         **Roles:** `CUSTOMER`.
 
@@ -13580,7 +14184,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Prove the member's age
+      summary: Complete age verification
       tags:
       - Identification
       x-problem-codes:
@@ -13591,7 +14195,7 @@ paths:
   /api/users/me/logins:
     get:
       description: |-
-        The newest login comes first. `active` is false once a login was ended or has expired, and `current` marks that of the request.
+        Returns sessions, newest first. `active` is false for ended or expired sessions, and `current` marks this request's session.
 
         **Roles:** `CUSTOMER`.
       operationId: memberLogins
@@ -13606,7 +14210,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: List the member's logins
+      summary: List your sessions
       tags:
       - Member
       x-roles:
@@ -13614,14 +14218,15 @@ paths:
   /api/users/me/logins/{id}:
     delete:
       description: |-
-        The login's tokens stop working within a second or two. A `passwordless` member sends no password, and needs the first access token of a login through a provider, within 10 minutes.
+        The session's tokens stop working within a second or two. A `passwordless` user omits the password and must use the first access token of a provider login, within 10 minutes.
 
         **Roles:** `CUSTOMER`.
 
         **Problem codes:** 401 `BAD_CREDENTIALS`; 403 `FRESH_LOGIN_REQUIRED`; 404 `NOT_FOUND`; 429 `LOGIN_LOCKED`.
       operationId: memberEndLogin
       parameters:
-      - in: path
+      - description: The session ID.
+        in: path
         name: id
         required: true
         schema:
@@ -13638,7 +14243,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
-      summary: End one of the member's logins
+      summary: Revoke a session
       tags:
       - Member
       x-problem-codes:
@@ -13651,7 +14256,7 @@ paths:
   /api/users/me/passkeys:
     get:
       description: |-
-        The oldest passkey comes first. A new password removes all passkeys, and so does each change of the second factor that ends logins.
+        Returns passkeys, oldest first. A password change removes all passkeys, as does any two-factor authentication change that revokes sessions.
 
         **Roles:** `CUSTOMER`.
       operationId: passkeyList
@@ -13666,14 +14271,14 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: List the member's passkeys
+      summary: List your passkeys
       tags:
       - Passkey
       x-roles:
       - CUSTOMER
     post:
       description: |-
-        This finishes what `POST /api/users/me/passkeys/challenge` has begun, and the member gets a notice by mail. A name has up to 60 characters. Bytes are in base64url without padding.
+        Completes the registration started by `POST /api/users/me/passkeys/challenge` and notifies the user by email. The name can be up to 60 characters. Send binary values in unpadded base64url.
 
         **Roles:** `CUSTOMER`.
 
@@ -13694,7 +14299,7 @@ paths:
           description: Created
         default:
           $ref: "#/components/responses/Problem"
-      summary: Add a passkey
+      summary: Register a passkey
       tags:
       - Passkey
       x-problem-codes:
@@ -13706,9 +14311,9 @@ paths:
   /api/users/me/passkeys/challenge:
     post:
       description: |-
-        The answer is for `navigator.credentials.create`. Give the UTF-8 bytes of `challenge` to the device, and send the text back with its answer. A challenge counts once, within 10 minutes. A member can have ten passkeys.
+        Returns options for `navigator.credentials.create`. Pass the UTF-8 bytes of `challenge` to the authenticator, and send the original string back with its response. A challenge is single-use and expires after 10 minutes. A user can have up to ten passkeys.
 
-        The password and the code are checked as in a login. A `passwordless` member sends no password, and needs the first access token of a login through a provider, within 10 minutes.
+        The password and code are verified as for a login. A `passwordless` user omits the password and must use the first access token of a provider login, within 10 minutes.
 
         **Roles:** `CUSTOMER`.
 
@@ -13729,7 +14334,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Begin to add a passkey
+      summary: Start passkey registration
       tags:
       - Passkey
       x-problem-codes:
@@ -13745,14 +14350,15 @@ paths:
   /api/users/me/passkeys/{id}:
     delete:
       description: |-
-        The member's other logins end. A `passwordless` member sends no password, and needs the first access token of a login through a provider, within 10 minutes.
+        Also revokes the user's other sessions. A `passwordless` user omits the password and must use the first access token of a provider login, within 10 minutes.
 
         **Roles:** `CUSTOMER`.
 
         **Problem codes:** 401 `BAD_CREDENTIALS`; 403 `ACCOUNT_BLOCKED`, `FRESH_LOGIN_REQUIRED`; 404 `NOT_FOUND`; 429 `LOGIN_LOCKED`.
       operationId: passkeyRemove
       parameters:
-      - in: path
+      - description: The passkey ID.
+        in: path
         name: id
         required: true
         schema:
@@ -13769,7 +14375,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
-      summary: Remove a passkey
+      summary: Delete a passkey
       tags:
       - Passkey
       x-problem-codes:
@@ -13783,7 +14389,7 @@ paths:
   /api/users/me/providers:
     get:
       description: |-
-        Setting a new password removes all links to providers.
+        A password change removes all provider links.
 
         **Roles:** `CUSTOMER`.
       operationId: providerProviderLinks
@@ -13798,7 +14404,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: List the providers that are linked to the account
+      summary: List linked login providers
       tags:
       - Provider
       x-roles:
@@ -13806,14 +14412,15 @@ paths:
   /api/users/me/providers/{id}:
     delete:
       description: |-
-        The call needs the member's password. The logins through that provider end.
+        Requires the password. Revokes the sessions created through the provider.
 
         **Roles:** `CUSTOMER`.
 
         **Problem codes:** 401 `BAD_CREDENTIALS`; 403 `ACCOUNT_BLOCKED`; 429 `LOGIN_LOCKED`.
       operationId: providerUnlinkProvider
       parameters:
-      - in: path
+      - description: The provider ID.
+        in: path
         name: id
         required: true
         schema:
@@ -13829,7 +14436,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
-      summary: Unlink a provider from the account
+      summary: Unlink a login provider
       tags:
       - Provider
       x-problem-codes:
@@ -13841,7 +14448,7 @@ paths:
   /api/users/me/record:
     get:
       description: |-
-        The record has the names of the groups, and the decisions about advertising with the latest first.
+        Includes group names and the marketing consent history, newest first.
 
         **Roles:** `CUSTOMER`.
       operationId: customerRecordOwnRecord
@@ -13854,7 +14461,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Get what the merchant keeps about the member
+      summary: Retrieve your customer record
       tags:
       - CustomerRecord
       x-roles:
@@ -13862,7 +14469,7 @@ paths:
   /api/users/me/second-factor:
     delete:
       description: |-
-        The call needs the password and a code. If the second factor is `required`, all logins end and all passkeys are removed.
+        Requires the password and a code. If two-factor authentication is `required` for the user, also revokes all sessions and removes all passkeys.
 
         **Roles:** `CUSTOMER`.
 
@@ -13879,7 +14486,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
-      summary: Turn the member's second factor off
+      summary: Disable two-factor authentication
       tags:
       - SecondFactor
       x-problem-codes:
@@ -13891,7 +14498,7 @@ paths:
       - CUSTOMER
     get:
       description: |-
-        With `required`, the member is staff, and gets access tokens with that role only while the second factor is on.
+        If `required` is true, the user's access tokens carry their staff role only while two-factor authentication is enabled.
 
         **Roles:** `CUSTOMER`.
       operationId: secondFactorState
@@ -13904,14 +14511,14 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Find out whether the member has a second factor
+      summary: Retrieve two-factor authentication status
       tags:
       - SecondFactor
       x-roles:
       - CUSTOMER
     post:
       description: |-
-        The call needs the member's password, and answers with the secret for an authenticator app (TOTP). The second factor takes effect after `POST /api/users/me/second-factor/confirmation`.
+        Requires the password. Returns the TOTP secret for an authenticator app. Complete the setup with `POST /api/users/me/second-factor/confirmation`.
 
         **Roles:** `CUSTOMER`.
 
@@ -13932,7 +14539,7 @@ paths:
           description: Created
         default:
           $ref: "#/components/responses/Problem"
-      summary: Begin to set up a second factor
+      summary: Set up two-factor authentication
       tags:
       - SecondFactor
       x-problem-codes:
@@ -13945,7 +14552,7 @@ paths:
   /api/users/me/second-factor/confirmation:
     post:
       description: |-
-        The member's other logins end, and all passkeys are removed. Each of the `recoveryCodes` can be used once.
+        Verifies the first TOTP code, revokes the user's other sessions and removes all passkeys. Returns single-use `recoveryCodes`.
 
         **Roles:** `CUSTOMER`.
 
@@ -13966,7 +14573,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Turn the second factor on with its first code
+      summary: Enable two-factor authentication
       tags:
       - SecondFactor
       x-problem-codes:
@@ -13978,12 +14585,13 @@ paths:
   /api/users/search:
     get:
       description: |-
-        The answer has at most 20 members whose name or e-mail address contains every word of `q`.
+        Returns up to 20 users whose name or email address contains every word of `q`.
 
         **Roles:** `SUPPORT`, `ADMIN`.
       operationId: memberSearch
       parameters:
-      - in: query
+      - description: The words that the name or email address must contain.
+        in: query
         name: q
         required: true
         schema:
@@ -14001,7 +14609,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Search for members by name or address
+      summary: Search users
       tags:
       - Member
       x-roles:
@@ -14017,7 +14625,8 @@ paths:
         **Problem codes:** 404 `NOT_FOUND`; 409 `ACCOUNT_CLAIMED`.
       operationId: customerRecordDeleteUnclaimed
       parameters:
-      - in: path
+      - description: The customer ID.
+        in: path
         name: id
         required: true
         schema:
@@ -14028,7 +14637,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
-      summary: Delete an imported account that has not been claimed
+      summary: Delete an unclaimed account
       tags:
       - CustomerRecord
       x-problem-codes:
@@ -14038,14 +14647,15 @@ paths:
       - ADMIN
     get:
       description: |-
-        Staff can read every member, and see `unclaimed: true` on an imported account. A customer can read only their own profile.
+        Staff can retrieve any user, and see `unclaimed: true` on imported accounts. Customers can retrieve only their own profile.
 
         **Roles:** `CUSTOMER`, `CELLAR`, `SUPPORT`, `ACCOUNTING`, `ADMIN`.
 
         **Problem codes:** 404 `NOT_FOUND`.
       operationId: memberOne
       parameters:
-      - in: path
+      - description: The user ID.
+        in: path
         name: id
         required: true
         schema:
@@ -14060,7 +14670,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Get a member
+      summary: Retrieve a user
       tags:
       - Member
       x-problem-codes:
@@ -14074,14 +14684,15 @@ paths:
   /api/users/{id}/advertising-consent:
     delete:
       description: |-
-        Staff can withdraw a consent, but cannot give one.
+        Staff can withdraw consent, but only the customer can give it.
 
         **Roles:** `SUPPORT`, `ADMIN`.
 
         **Problem codes:** 404 `NOT_FOUND`.
       operationId: customerRecordWithdrawConsent
       parameters:
-      - in: path
+      - description: The customer ID.
+        in: path
         name: id
         required: true
         schema:
@@ -14092,7 +14703,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
-      summary: Withdraw a customer's consent to advertising
+      summary: Withdraw a customer's marketing consent
       tags:
       - CustomerRecord
       x-problem-codes:
@@ -14103,14 +14714,15 @@ paths:
   /api/users/{id}/block:
     delete:
       description: |-
-        The call can be repeated.
+        This endpoint is idempotent.
 
         **Roles:** `SUPPORT`, `ADMIN`.
 
         **Problem codes:** 404 `NOT_FOUND`.
       operationId: customerRecordUnblock
       parameters:
-      - in: path
+      - description: The customer ID.
+        in: path
         name: id
         required: true
         schema:
@@ -14121,7 +14733,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
-      summary: Let a blocked customer log in again
+      summary: Unblock a customer
       tags:
       - CustomerRecord
       x-problem-codes:
@@ -14131,14 +14743,15 @@ paths:
       - ADMIN
     put:
       description: |-
-        The customer cannot log in until the block is removed, not even with a passkey or through a provider. A reason has up to 500 characters. The call can be repeated.
+        Revokes the customer's sessions and prevents all logins, including by passkey or provider. The reason can be up to 500 characters. This endpoint is idempotent.
 
         **Roles:** `SUPPORT`, `ADMIN`.
 
         **Problem codes:** 404 `NOT_FOUND`; 409 `ACCOUNT_OF_STAFF`.
       operationId: customerRecordBlock
       parameters:
-      - in: path
+      - description: The customer ID.
+        in: path
         name: id
         required: true
         schema:
@@ -14155,7 +14768,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
-      summary: "Block a customer's account, and end its logins"
+      summary: Block a customer
       tags:
       - CustomerRecord
       x-problem-codes:
@@ -14167,14 +14780,15 @@ paths:
   /api/users/{id}/claim-links:
     post:
       description: |-
-        The answer is 429 after staff have sent five links in a day.
+        Emails a link to claim an imported account. Returns 429 after staff have sent five links in a day.
 
         **Roles:** `SUPPORT`, `ADMIN`.
 
         **Problem codes:** 404 `NOT_FOUND`; 409 `ACCOUNT_CLAIMED`.
       operationId: customerRecordSendClaimLink
       parameters:
-      - in: path
+      - description: The customer ID.
+        in: path
         name: id
         required: true
         schema:
@@ -14185,7 +14799,7 @@ paths:
           description: Accepted
         default:
           $ref: "#/components/responses/Problem"
-      summary: Send a customer the link that claims an imported account
+      summary: Send an account invitation
       tags:
       - CustomerRecord
       x-problem-codes:
@@ -14197,14 +14811,15 @@ paths:
   /api/users/{id}/note:
     put:
       description: |-
-        A note has up to 2,000 characters, and an empty one deletes it.
+        Replaces the note with up to 2,000 characters. An empty note deletes it.
 
         **Roles:** `SUPPORT`, `ADMIN`.
 
         **Problem codes:** 404 `NOT_FOUND`.
       operationId: customerRecordChangeNote
       parameters:
-      - in: path
+      - description: The customer ID.
+        in: path
         name: id
         required: true
         schema:
@@ -14221,7 +14836,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
-      summary: Replace the note about a customer
+      summary: Update a customer note
       tags:
       - CustomerRecord
       x-problem-codes:
@@ -14232,14 +14847,15 @@ paths:
   /api/users/{id}/record:
     get:
       description: |-
-        The record has the names of the groups, and the decisions about advertising with the latest first.
+        Includes group names and the marketing consent history, newest first.
 
         **Roles:** `SUPPORT`, `ADMIN`.
 
         **Problem codes:** 404 `NOT_FOUND`.
       operationId: customerRecordCustomerRecord
       parameters:
-      - in: path
+      - description: The customer ID.
+        in: path
         name: id
         required: true
         schema:
@@ -14254,7 +14870,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Get what the merchant keeps about a customer
+      summary: Retrieve a customer record
       tags:
       - CustomerRecord
       x-problem-codes:
@@ -14265,7 +14881,7 @@ paths:
   /api/webhooks:
     get:
       description: |-
-        An endpoint `needsAttention` if it has failed for two hours, or if its answer 410 has turned it off.
+        `needsAttention` is true if an endpoint has been failing for two hours or was disabled by a 410 response.
 
         **Roles:** `ADMIN`.
       operationId: webhookEndpointList
@@ -14280,14 +14896,14 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: List the endpoints of webhooks
+      summary: List webhook endpoints
       tags:
       - WebhookEndpoint
       x-roles:
       - ADMIN
     post:
       description: |-
-        A shop can have ten endpoints. `docs/integrations.md` describes the events. The call needs a login of the last five minutes.
+        Returns the signing secret, which cannot be retrieved later. A shop can have up to ten endpoints. See `docs/integrations.md` for the events. Requires a login within the last five minutes (step-up authentication).
 
         **Roles:** `ADMIN`.
 
@@ -14314,7 +14930,7 @@ paths:
           description: Created
         default:
           $ref: "#/components/responses/Problem"
-      summary: "Add an endpoint of webhooks, and get its secret once"
+      summary: Create a webhook endpoint
       tags:
       - WebhookEndpoint
       x-problem-codes:
@@ -14326,14 +14942,15 @@ paths:
   /api/webhooks/{id}:
     delete:
       description: |-
-        The endpoint gets no further events.
+        The endpoint receives no further events.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `NOT_FOUND`.
       operationId: webhookEndpointDelete
       parameters:
-      - in: path
+      - description: The webhook endpoint ID.
+        in: path
         name: id
         required: true
         schema:
@@ -14344,7 +14961,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
-      summary: Delete an endpoint of webhooks
+      summary: Delete a webhook endpoint
       tags:
       - WebhookEndpoint
       x-problem-codes:
@@ -14353,14 +14970,15 @@ paths:
       - ADMIN
     get:
       description: |-
-        An endpoint `needsAttention` if it has failed for two hours, or if its answer 410 has turned it off.
+        `needsAttention` is true if the endpoint has been failing for two hours or was disabled by a 410 response.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `NOT_FOUND`.
       operationId: webhookEndpointFind
       parameters:
-      - in: path
+      - description: The webhook endpoint ID.
+        in: path
         name: id
         required: true
         schema:
@@ -14375,7 +14993,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Get an endpoint of webhooks
+      summary: Retrieve a webhook endpoint
       tags:
       - WebhookEndpoint
       x-problem-codes:
@@ -14384,14 +15002,15 @@ paths:
       - ADMIN
     put:
       description: |-
-        What is sent to an endpoint that is not `active` waits until it is. The call needs a login of the last five minutes.
+        Set `active` to enable or disable the endpoint. Pending deliveries wait while it is disabled. Requires a login within the last five minutes (step-up authentication).
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 401 `INSUFFICIENT_USER_AUTHENTICATION`; 404 `NOT_FOUND`; 422 `URL_NOT_ALLOWED`.
       operationId: webhookEndpointChange
       parameters:
-      - in: path
+      - description: The webhook endpoint ID.
+        in: path
         name: id
         required: true
         schema:
@@ -14412,7 +15031,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: "Change an endpoint of webhooks, or turn it on or off"
+      summary: Update a webhook endpoint
       tags:
       - WebhookEndpoint
       x-problem-codes:
@@ -14424,20 +15043,22 @@ paths:
   /api/webhooks/{id}/deliveries:
     get:
       description: |-
-        The status of a delivery is `PENDING`, `DELIVERED` or `FAILED`.
+        Returns the endpoint's deliveries, newest first.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `NOT_FOUND`.
       operationId: webhookEndpointDeliveries
       parameters:
-      - in: path
+      - description: The webhook endpoint ID.
+        in: path
         name: id
         required: true
         schema:
           type: string
           format: uuid
-      - in: query
+      - description: The delivery status to filter by.
+        in: query
         name: status
         required: false
         schema:
@@ -14446,7 +15067,9 @@ paths:
           - PENDING
           - DELIVERED
           - FAILED
-      - in: query
+      - description: "The zero-based page number, counted from `after` if given; defaults\
+          \ to 0."
+        in: query
         name: page
         required: false
         schema:
@@ -14454,7 +15077,8 @@ paths:
           format: int32
           maximum: 100000
           minimum: 0
-      - in: query
+      - description: "The page size, at most 100; defaults to 20."
+        in: query
         name: size
         required: false
         schema:
@@ -14462,7 +15086,9 @@ paths:
           format: int32
           maximum: 100
           minimum: 1
-      - in: query
+      - description: "The pagination cursor: the ID of the item after which the page\
+          \ starts."
+        in: query
         name: after
         required: false
         schema:
@@ -14479,7 +15105,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: "List the events of an endpoint, the newest first"
+      summary: List webhook deliveries
       tags:
       - WebhookEndpoint
       x-problem-codes:
@@ -14489,20 +15115,22 @@ paths:
   /api/webhooks/{id}/deliveries/{deliveryId}/resend:
     post:
       description: |-
-        The answer is the delivery, which is sent before the waiting ones.
+        Returns the delivery, which is sent ahead of the queue.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `NOT_FOUND`.
       operationId: webhookEndpointResend
       parameters:
-      - in: path
+      - description: The webhook endpoint ID.
+        in: path
         name: id
         required: true
         schema:
           type: string
           format: uuid
-      - in: path
+      - description: The delivery ID.
+        in: path
         name: deliveryId
         required: true
         schema:
@@ -14517,7 +15145,7 @@ paths:
           description: Accepted
         default:
           $ref: "#/components/responses/Problem"
-      summary: Send an event to its endpoint again
+      summary: Resend a webhook delivery
       tags:
       - WebhookEndpoint
       x-problem-codes:
@@ -14527,14 +15155,15 @@ paths:
   /api/webhooks/{id}/resend:
     post:
       description: |-
-        These events are due at once. The answer is the endpoint.
+        Schedules all undelivered events for immediate delivery, and returns the endpoint.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `NOT_FOUND`.
       operationId: webhookEndpointResendMissing
       parameters:
-      - in: path
+      - description: The webhook endpoint ID.
+        in: path
         name: id
         required: true
         schema:
@@ -14549,7 +15178,7 @@ paths:
           description: Accepted
         default:
           $ref: "#/components/responses/Problem"
-      summary: Send all events that an endpoint has not received
+      summary: Retry all undelivered webhooks
       tags:
       - WebhookEndpoint
       x-problem-codes:
@@ -14559,14 +15188,15 @@ paths:
   /api/webhooks/{id}/secret:
     post:
       description: |-
-        A second call within those 24 hours ends the oldest secret at once, and answers `endedEarlierSecret: true`. The call needs a login of the last five minutes.
+        Events are signed with both the new and the previous secret for 24 hours. A second rotation in that period revokes the oldest secret immediately and returns `endedEarlierSecret: true`. Requires a login within the last five minutes (step-up authentication).
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 401 `INSUFFICIENT_USER_AUTHENTICATION`; 404 `NOT_FOUND`.
       operationId: webhookEndpointReplaceSecret
       parameters:
-      - in: path
+      - description: The webhook endpoint ID.
+        in: path
         name: id
         required: true
         schema:
@@ -14581,7 +15211,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Make a new secret; the previous one signs as well for a day
+      summary: Rotate a webhook signing secret
       tags:
       - WebhookEndpoint
       x-problem-codes:
@@ -14592,14 +15222,15 @@ paths:
   /api/webhooks/{id}/tests:
     post:
       description: |-
-        The answer is the delivery, which is sent before the waiting ones.
+        Returns the delivery, which is sent ahead of the queue.
 
         **Roles:** `ADMIN`.
 
         **Problem codes:** 404 `NOT_FOUND`.
       operationId: webhookEndpointTest
       parameters:
-      - in: path
+      - description: The webhook endpoint ID.
+        in: path
         name: id
         required: true
         schema:
@@ -14614,7 +15245,7 @@ paths:
           description: Accepted
         default:
           $ref: "#/components/responses/Problem"
-      summary: Send a test event to an endpoint
+      summary: Send a test webhook
       tags:
       - WebhookEndpoint
       x-problem-codes:
@@ -14624,12 +15255,13 @@ paths:
   /api/withdrawals:
     get:
       description: |-
-        The oldest withdrawal comes first, and `status` is `REQUESTED` by default. `awaited=true` lists all withdrawals whose bottles staff are still waiting for, including those that were refunded in advance.
+        Lists all customers' returns, oldest first.
 
         **Roles:** `CELLAR`, `SUPPORT`, `ACCOUNTING`, `ADMIN`.
       operationId: withdrawalAll
       parameters:
-      - in: query
+      - description: The return status to filter by.
+        in: query
         name: status
         required: false
         schema:
@@ -14639,13 +15271,17 @@ paths:
           - REQUESTED
           - REFUNDED
           - ENDED
-      - in: query
+      - description: "True to list all returns not yet received, regardless of status,\
+          \ including those refunded in advance."
+        in: query
         name: awaited
         required: false
         schema:
           type: boolean
           default: false
-      - in: query
+      - description: "The zero-based page number, counted from `after` if given; defaults\
+          \ to 0."
+        in: query
         name: page
         required: false
         schema:
@@ -14653,7 +15289,8 @@ paths:
           format: int32
           maximum: 100000
           minimum: 0
-      - in: query
+      - description: "The page size, at most 100; defaults to 20."
+        in: query
         name: size
         required: false
         schema:
@@ -14661,7 +15298,9 @@ paths:
           format: int32
           maximum: 100
           minimum: 1
-      - in: query
+      - description: "The pagination cursor: the ID of the item after which the page\
+          \ starts."
+        in: query
         name: after
         required: false
         schema:
@@ -14678,7 +15317,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: List the returns of all orders
+      summary: List returns
       tags:
       - Withdrawal
       x-roles:
@@ -14689,14 +15328,15 @@ paths:
   /api/withdrawals/{id}:
     delete:
       description: |-
-        The order's customer or a member of staff can end it. If staff do, the customer is told of a refusal without a reason.
+        Closes the return without a refund. Available to the order's customer and to staff. If staff cancel it, the customer is notified that it was declined, with no reason given.
 
         **Roles:** `CUSTOMER`.
 
         **Problem codes:** 404 `NOT_FOUND`; 409 `NOT_WITHDRAWABLE`.
       operationId: withdrawalEnd
       parameters:
-      - in: path
+      - description: The return ID.
+        in: path
         name: id
         required: true
         schema:
@@ -14707,7 +15347,7 @@ paths:
           description: No Content
         default:
           $ref: "#/components/responses/Problem"
-      summary: End a return without a refund
+      summary: Cancel a return
       tags:
       - Withdrawal
       x-problem-codes:
@@ -14718,16 +15358,17 @@ paths:
   /api/withdrawals/{id}/receipt:
     post:
       description: |-
-        The bottles are refunded less the `deduction`, unless that was done in advance. With a smaller `quantity`, the received bottles stay in the withdrawal with this id, and the others become a withdrawal of their own. `reason` corrects the customer's, but cannot change whose fault it was after a refund in advance.
+        Records receipt and refunds the items less any `deduction`, unless they were refunded in advance. With a smaller `quantity`, the received units keep this ID and the remainder becomes a separate return.
 
-        After a change of mind, the rest may lose its coupon or its free delivery, but it never costs more than keeping more of the bottles would. After a fault of the shop, the rest keeps both.
+        `reason` overrides the customer's reason, but cannot change who was at fault after an advance refund. After a change of mind, the remaining items may lose their coupon or free delivery, but never cost more than keeping more bottles would. If the shop was at fault, both benefits are kept.
 
         **Roles:** `CELLAR`, `SUPPORT`, `ADMIN`.
 
         **Problem codes:** 403 `OWN_ORDER`; 404 `NOT_FOUND`; 409 `NOT_WITHDRAWABLE`.
       operationId: withdrawalTakeBack
       parameters:
-      - in: path
+      - description: The return ID.
+        in: path
         name: id
         required: true
         schema:
@@ -14748,7 +15389,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: "Receive returned bottles, and refund them"
+      summary: Receive a return
       tags:
       - Withdrawal
       x-problem-codes:
@@ -14762,14 +15403,15 @@ paths:
   /api/withdrawals/{id}/refusal:
     post:
       description: |-
-        The withdrawal ends without a refund. The customer gets `message` by mail and in the timeline.
+        Closes the return without a refund. The customer sees `message` in an email and in the order timeline.
 
         **Roles:** `CELLAR`, `SUPPORT`, `ADMIN`.
 
         **Problem codes:** 403 `OWN_ORDER`; 404 `NOT_FOUND`; 409 `NOT_WITHDRAWABLE`.
       operationId: withdrawalRefuse
       parameters:
-      - in: path
+      - description: The return ID.
+        in: path
         name: id
         required: true
         schema:
@@ -14790,7 +15432,7 @@ paths:
           description: OK
         default:
           $ref: "#/components/responses/Problem"
-      summary: Refuse a return
+      summary: Decline a return
       tags:
       - Withdrawal
       x-problem-codes:
@@ -14812,35 +15454,46 @@ components:
   schemas:
     AboutCustomer:
       type: object
+      description: The payload of a customer event.
       properties:
         customerId:
           type: string
           format: uuid
+          description: The customer ID.
       required:
       - customerId
     AboutInvoice:
       type: object
+      description: The payload of an invoice event.
       properties:
         amount:
           type: integer
           format: int64
+          description: "The total including VAT, in minor units of the shop's currency;\
+            \ also positive for a credit note."
         corrects:
           type: string
+          description: The number of the invoice that this document corrects or replaces.
         invoiceId:
           type: string
           format: uuid
+          description: The document ID.
         kind:
           type: string
+          description: The document type.
           enum:
           - INVOICE
           - CREDIT_NOTE
         number:
           type: string
+          description: The invoice or credit note number.
         orderId:
           type: string
           format: uuid
+          description: The order ID.
         orderNumber:
           type: string
+          description: The order number shown to the customer.
       required:
       - amount
       - invoiceId
@@ -14850,29 +15503,38 @@ components:
       - orderNumber
     AboutMoney:
       type: object
+      description: The payload of a payment or refund event.
       properties:
         amount:
           type: integer
           format: int64
+          description: "The payment or refund amount, in minor units of the shop's\
+            \ currency."
         orderId:
           type: string
           format: uuid
+          description: The order ID.
         orderNumber:
           type: string
+          description: The order number shown to the customer.
       required:
       - amount
       - orderId
       - orderNumber
     AboutOrder:
       type: object
+      description: The payload of an order event.
       properties:
         orderId:
           type: string
           format: uuid
+          description: The order ID.
         orderNumber:
           type: string
+          description: The order number shown to the customer.
         reason:
           type: string
+          description: The cancellation reason; present only for a cancellation.
           enum:
           - STOCK_OUT
           - COUPON_REJECTED
@@ -14890,41 +15552,54 @@ components:
       - orderNumber
     AboutTest:
       type: object
+      description: The payload of a test event.
       properties:
         webhookId:
           type: string
           format: uuid
+          description: The ID of the webhook endpoint under test.
       required:
       - webhookId
     Acceptance:
       type: object
+      description: A request to accept a staff invitation.
       properties:
         token:
           type: string
           format: password
+          description: The token from the emailed link.
       required:
       - token
     Account:
       type: object
+      description: A customer account.
       properties:
         consenting:
           type: boolean
+          description: Whether the customer has consented to marketing.
         email:
           type: string
+          description: The customer's email address.
         groups:
           type: array
+          description: The IDs of the customer's groups.
           items:
             type: string
             format: uuid
         id:
           type: string
           format: uuid
+          description: The customer ID.
         name:
           type: string
+          description: The customer's name.
         note:
           type: string
+          description: The internal staff note.
         unclaimed:
           type: boolean
+          description: Whether the customer has yet to claim an account that was created
+            for them.
       required:
       - consenting
       - email
@@ -14934,68 +15609,86 @@ components:
       - unclaimed
     AccountBlock:
       type: object
+      description: A block that prevents a customer from logging in.
       properties:
         at:
           type: string
           format: date-time
+          description: When the account was blocked.
         by:
           type: string
+          description: The name of the staff member who blocked it.
         reason:
           type: string
+          description: Why it was blocked.
       required:
       - at
       - by
       - reason
     AccountClaim:
       type: object
+      description: A request to claim an imported account.
       properties:
         advertising:
           type: boolean
+          description: Whether the customer consents to marketing; omit to keep an
+            imported consent.
         locale:
           type: string
+          description: The preferred language.
           enum:
           - ko
           - en
           - fr
         name:
           type: string
+          description: The customer's name.
           maxLength: 100
           minLength: 1
         password:
           type: string
           format: password
+          description: The new password.
           maxLength: 128
           minLength: 10
         token:
           type: string
           format: password
+          description: The token from the emailed link.
       required:
       - name
       - password
       - token
     AccountToClaim:
       type: object
+      description: An imported account that can be claimed.
       properties:
         advertising:
           type: boolean
+          description: Whether marketing consent was imported with the account.
         email:
           type: string
+          description: The email address.
         name:
           type: string
+          description: The imported name.
       required:
       - advertising
       - email
       - name
     AccountToLink:
       type: object
+      description: The credentials of the account to link to a login provider.
       properties:
         email:
           type: string
+          description: The email address.
           maxLength: 254
           minLength: 1
         password:
           type: string
           format: password
+          description: The current password.
           maxLength: 128
           minLength: 1
       required:
@@ -15003,56 +15696,75 @@ components:
       - password
     Acknowledgement:
       type: object
+      description: An operator's acknowledgement of a finding.
       properties:
         at:
           type: string
           format: date-time
+          description: When the finding was acknowledged.
         by:
           type: string
+          description: The operator's name and ID.
         reason:
           type: string
+          description: Why the finding is acceptable.
       required:
       - at
       - by
       - reason
     Action:
       type: object
+      description: An operator action on a dead letter.
       properties:
         action:
           type: string
+          description: The action type.
           enum:
           - REDRIVE
           - DISCARD
         at:
           type: string
           format: date-time
+          description: When the action was performed.
         by:
           type: string
+          description: The operator who performed the action.
         error:
           type: string
+          description: Why the redrive failed.
         reason:
           type: string
+          description: Why the operator discarded the message.
       required:
       - action
       - at
       - by
     Address:
       type: object
+      description: A delivery address.
       properties:
         country:
           type: string
+          description: The ISO 3166-1 alpha-2 country code.
         line1:
           type: string
+          description: The first address line.
         line2:
           type: string
+          description: The second address line.
         phone:
           type: string
+          description: The recipient's phone number.
         postalCode:
           type: string
+          description: The postal code; empty in countries without postal codes.
         recipient:
           type: string
+          description: The recipient's name.
         town:
           type: string
+          description: "The town or city; absent where it is part of the first line,\
+            \ as in Korea."
       required:
       - country
       - line1
@@ -15061,20 +15773,25 @@ components:
       - recipient
     AddressChange:
       type: object
+      description: A request to update an order's delivery address.
       properties:
         address:
           $ref: "#/components/schemas/NewAddress"
+          description: The new delivery address.
         note:
           type: string
+          description: The delivery instructions; omit to remove them.
           maxLength: 200
           minLength: 0
       required:
       - address
     AddressQuery:
       type: object
+      description: An address search request.
       properties:
         q:
           type: string
+          description: The search text.
           maxLength: 80
           minLength: 1
           pattern: ^\s*\S
@@ -15082,15 +15799,20 @@ components:
       - q
     AddressRules:
       type: object
+      description: The shop's rules for delivery addresses.
       properties:
         countries:
           type: array
+          description: The ISO 3166-1 alpha-2 codes of the countries that the shop
+            delivers to.
           items:
             type: string
         searchIn:
           type: string
+          description: "The country in which address search is available, if any."
         withoutPostalCode:
           type: array
+          description: The countries that require no postal code.
           items:
             type: string
       required:
@@ -15098,14 +15820,18 @@ components:
       - withoutPostalCode
     AdvertisingChoice:
       type: object
+      description: An entry in a customer's marketing consent history.
       properties:
         agreed:
           type: boolean
+          description: "True if consent was given, false if it was withdrawn."
         decidedAt:
           type: string
           format: date-time
+          description: When the decision was made.
         source:
           type: string
+          description: Where the decision came from.
           enum:
           - SIGN_UP
           - ACCOUNT
@@ -15119,16 +15845,21 @@ components:
       - source
     AdvertisingWish:
       type: object
+      description: A marketing consent update.
       properties:
         agreed:
           type: boolean
+          description: "True to give consent, false to withdraw it."
       required:
       - agreed
     AgeForm:
       type: object
+      description: The age verification settings to save.
       properties:
         adultCheck:
           type: string
+          description: "What requires age verification: nothing (`OFF`), ordering\
+            \ (`ORDER`), or also viewing products, sales and coupon campaigns (`ACCESS`)."
           enum:
           - "OFF"
           - ORDER
@@ -15137,9 +15868,12 @@ components:
       - adultCheck
     AgeRule:
       type: object
+      description: The age verification settings.
       properties:
         adultCheck:
           type: string
+          description: "What requires age verification: nothing (`OFF`), ordering\
+            \ (`ORDER`), or also viewing products, sales and coupon campaigns (`ACCESS`)."
           enum:
           - "OFF"
           - ORDER
@@ -15148,25 +15882,37 @@ components:
       - adultCheck
     AllocationItem:
       type: object
+      description: One wine in an allocation.
       properties:
         available:
           type: integer
           format: int32
+          description: The units in stock for the sale; present only if stock is insufficient.
         calledOff:
           type: string
+          description: The merchant's cancellation message; present only after cancellation.
         leftover:
           $ref: "#/components/schemas/Leftover"
+          description: The destination of the allocation's unclaimed units.
         price:
           type: integer
           format: int64
+          description: "The unit price, in minor units of the shop's currency; defaults\
+            \ to the list price."
         productId:
           type: string
           format: uuid
+          description: The product ID.
         quantity:
           type: integer
           format: int32
+          description: The number of units (bottles or cases) in the sale.
         status:
           type: string
+          description: "The allocation status. `ALLOTTING`: reserving stock. `SHORT`:\
+            \ insufficient stock. `SCHEDULED`: offers not yet sent. `GRANTING`: filling\
+            \ allocation requests. `KEPT`: leftover units await a staff decision.\
+            \ `RETURNING`: releasing leftover units."
           enum:
           - ALLOTTING
           - SHORT
@@ -15178,6 +15924,7 @@ components:
           - CLOSED
         totals:
           $ref: "#/components/schemas/AllocationTotals"
+          description: The unit totals for this wine.
       required:
       - leftover
       - productId
@@ -15185,31 +15932,41 @@ components:
       - status
     AllocationTotals:
       type: object
+      description: "An allocation's totals, excluding ended orders."
       properties:
         customers:
           type: integer
           format: int32
+          description: The number of customers on the list.
         free:
           type: integer
           format: int32
+          description: "The units that staff can still grant; after the allocation\
+            \ ends, the units not in any order."
         given:
           type: integer
           format: int32
+          description: The units granted manually by staff.
         granted:
           type: integer
           format: int32
+          description: The requested units that were granted.
         listed:
           type: integer
           format: int32
+          description: The units offered as shares.
         paid:
           type: integer
           format: int32
+          description: The units paid for.
         taken:
           type: integer
           format: int32
+          description: The units ordered from shares.
         wished:
           type: integer
           format: int32
+          description: The additional units requested.
       required:
       - customers
       - free
@@ -15221,43 +15978,62 @@ components:
       - wished
     AllocationView:
       type: object
+      description: The staff view of an allocation. Top-level wine fields describe
+        the first item.
       properties:
         available:
           type: integer
           format: int32
+          description: The units in stock for the sale; present only if stock is insufficient.
         endsAt:
           type: string
           format: date-time
+          description: When the sale ends.
         id:
           type: string
           format: uuid
+          description: The allocation ID.
         items:
           type: array
+          description: The wines on offer.
           items:
             $ref: "#/components/schemas/AllocationItem"
         leftover:
           $ref: "#/components/schemas/Leftover"
+          description: The destination of the allocation's unclaimed units.
         message:
           type: string
+          description: The merchant's offer message.
         minimumBottles:
           type: integer
           format: int32
+          description: "The minimum order size in bottles, if any."
         name:
           type: string
+          description: The allocation name.
         price:
           type: integer
           format: int64
+          description: "The unit price, in minor units of the shop's currency; defaults\
+            \ to the list price."
         productId:
           type: string
           format: uuid
+          description: The product ID.
         quantity:
           type: integer
           format: int32
+          description: The number of units (bottles or cases) in the sale.
         startsAt:
           type: string
           format: date-time
+          description: When the sale is scheduled to start.
         status:
           type: string
+          description: "The allocation status. `ALLOTTING`: reserving stock. `SHORT`:\
+            \ insufficient stock. `SCHEDULED`: offers not yet sent. `GRANTING`: filling\
+            \ allocation requests. `KEPT`: leftover units await a staff decision.\
+            \ `RETURNING`: releasing leftover units."
           enum:
           - ALLOTTING
           - SHORT
@@ -15269,8 +16045,10 @@ components:
           - CLOSED
         totals:
           $ref: "#/components/schemas/AllocationTotals"
+          description: The unit totals; absent in list responses.
         waysToPay:
           type: array
+          description: The accepted payment methods; defaults to the shop's methods.
           items:
             $ref: "#/components/schemas/OfferedWay"
       required:
@@ -15284,17 +16062,23 @@ components:
       - status
     AnnouncementDraft:
       type: object
+      description: The content and audience of an announcement about either a sale
+        or products.
       properties:
         eventId:
           type: string
           format: uuid
+          description: The ID of the release or allocation to announce.
         groupId:
           type: string
           format: uuid
+          description: The ID of the recipient customer group; absent for all customers.
         message:
           $ref: "#/components/schemas/AnnouncementMessage"
+          description: "The message text, by language code."
         productIds:
           type: array
+          description: The IDs of the catalogue products to announce.
           items:
             type: string
             format: uuid
@@ -15303,32 +16087,42 @@ components:
           x-nullable: true
         subject:
           $ref: "#/components/schemas/AnnouncementSubject"
+          description: "The email subject, by language code."
       required:
       - message
       - subject
     AnnouncementEstimate:
       type: object
+      description: The estimated audience and sending time of an announcement.
       properties:
         lastAt:
           type: string
           format: date-time
+          description: When the last email would be sent.
         late:
           type: boolean
+          description: Whether the last email would be sent after the release opens.
         leftOut:
           type: integer
           format: int32
+          description: The number of customers excluded for lack of marketing consent
+            or a suppressed address.
         opensAt:
           type: string
           format: date-time
+          description: When the announced release opens; present only for a release.
         perSecond:
           type: number
           format: double
+          description: "The sending rate, in emails per second."
         recipients:
           type: integer
           format: int32
+          description: The number of customers who would receive it now.
         seconds:
           type: integer
           format: int64
+          description: "The sending duration at that rate, in seconds."
       required:
       - lastAt
       - late
@@ -15338,67 +16132,87 @@ components:
       - seconds
     AnnouncementMessage:
       type: object
+      description: An announcement's message in each language.
       properties:
         en:
           type: string
+          description: The message in English.
           maxLength: 2000
           minLength: 0
         ko:
           type: string
+          description: The message in Korean.
           maxLength: 2000
           minLength: 0
     AnnouncementSending:
       type: object
+      description: A request to send or schedule an announcement.
       properties:
         sendAt:
           type: string
           format: date-time
+          description: The send time; omit to send immediately.
     AnnouncementSubject:
       type: object
+      description: An announcement's subject in each language.
       properties:
         en:
           type: string
+          description: The subject in English.
           maxLength: 100
           minLength: 0
         ko:
           type: string
+          description: The subject in Korean.
           maxLength: 100
           minLength: 0
     AnnouncementView:
       type: object
+      description: A marketing announcement and its sending progress.
       properties:
         changedBy:
           type: string
+          description: "The staff member who last saved, scheduled or stopped the\
+            \ announcement."
         eventId:
           type: string
           format: uuid
+          description: The ID of the release or allocation to announce.
         groupId:
           type: string
           format: uuid
+          description: The ID of the recipient customer group; absent for all customers.
         id:
           type: string
           format: uuid
+          description: The announcement ID.
         message:
           $ref: "#/components/schemas/AnnouncementMessage"
+          description: "The message text, by language code."
         productIds:
           type: array
+          description: The IDs of the catalogue products to announce.
           items:
             type: string
             format: uuid
           maxItems: 6
           minItems: 0
-          x-nullable: true
         recipients:
           type: integer
           format: int32
+          description: The number of customers for whom an email has been created
+            so far.
         sendAt:
           type: string
           format: date-time
+          description: The scheduled send time; absent for a draft.
         sent:
           type: integer
           format: int32
+          description: The number of emails sent.
         status:
           type: string
+          description: The announcement status.
           enum:
           - DRAFT
           - SCHEDULED
@@ -15407,14 +16221,17 @@ components:
           - STOPPED
         stopReason:
           type: string
+          description: "Why sending stopped, if it did."
           enum:
           - STAFF
           - NOTHING_TO_ANNOUNCE
         subject:
           $ref: "#/components/schemas/AnnouncementSubject"
+          description: "The email subject, by language code."
         waiting:
           type: integer
           format: int32
+          description: The number of emails not yet sent.
       required:
       - changedBy
       - id
@@ -15426,30 +16243,40 @@ components:
       - waiting
     ApiKey:
       type: object
+      description: An API key's metadata. The secret itself is not stored.
       properties:
         createdAt:
           type: string
           format: date-time
+          description: The creation time.
         createdBy:
           type: string
+          description: The name of the administrator who created the key.
         expiresAt:
           type: string
           format: date-time
+          description: The expiry time; absent if the key does not expire.
         id:
           type: string
           format: uuid
+          description: The API key ID.
         lastUsedAt:
           type: string
           format: date-time
+          description: "When the key was last used, accurate to a minute."
         name:
           type: string
+          description: The display name.
         revokedAt:
           type: string
           format: date-time
+          description: When the key was revoked.
         revokedBy:
           type: string
+          description: Who revoked the key.
         roles:
           type: array
+          description: The granted roles.
           items:
             type: string
             enum:
@@ -15466,18 +16293,27 @@ components:
       - roles
     Attempt:
       type: object
+      description: An entry attempt that did not result in an order.
       properties:
         at:
           type: string
           format: date-time
+          description: The time of the attempt.
         lastSoldAt:
           type: string
           format: date-time
+          description: When the last unit before this attempt was sold; `SOLD_OUT`
+            only.
         position:
           type: integer
           format: int32
+          description: "The current waitlist position, or the final position if the\
+            \ customer was not served."
         result:
           type: string
+          description: "The outcome. `LEFT` means that the customer left the waitlist,\
+            \ and `NOT_SERVED` that the waitlist ended or too few units could become\
+            \ available."
           enum:
           - WAITING
           - LEFT
@@ -15495,29 +16331,40 @@ components:
       - result
     AuditView:
       type: object
+      description: A comparison of a release's stock in Redis and in the database.
+        Top-level counts come from the database.
       properties:
         database:
           $ref: "#/components/schemas/Side"
+          description: "The counts in the database, which is the source of truth."
         drift:
           type: integer
           format: int64
+          description: "The difference between Redis and the database, in units; 0\
+            \ when they are consistent."
         free:
           type: integer
           format: int64
+          description: The units available.
         held:
           type: integer
           format: int64
+          description: The units reserved for unpaid orders.
         quantity:
           type: integer
           format: int64
+          description: The number of units (bottles or cases) in the sale.
         redis:
           $ref: "#/components/schemas/Side"
+          description: The counts in Redis.
         sold:
           type: integer
           format: int64
+          description: The units sold.
         withdrawn:
           type: integer
           format: int64
+          description: The units withdrawn from the release.
       required:
       - database
       - drift
@@ -15529,21 +16376,29 @@ components:
       - withdrawn
     BallotForm:
       type: object
+      description: A ballot's schedule and rules.
       properties:
         drawAt:
           type: string
           format: date-time
+          description: The scheduled time of the draw.
         entriesUntil:
           type: string
           format: date-time
+          description: The entry deadline.
         listClosesAt:
           type: string
           format: date-time
+          description: When the entry list closes; defaults to `entriesUntil`.
         usesBeacon:
           type: boolean
+          description: Whether the draw uses the public randomness beacon; defaults
+            to true if the shop has one configured.
         winsMax:
           type: integer
           format: int32
+          description: The maximum number of wines that one customer can win; absent
+            for no limit.
           maximum: 12
           minimum: 1
       required:
@@ -15551,33 +16406,49 @@ components:
       - entriesUntil
     BallotView:
       type: object
+      description: A ballot's rules and progress.
       properties:
         beacon:
           $ref: "#/components/schemas/Round"
+          description: The randomness beacon round for the draw; absent if the draw
+            uses only the shop's secret.
         drawAt:
           type: string
           format: date-time
+          description: The scheduled time of the draw.
         entries:
           type: integer
           format: int32
+          description: "The number of entries, excluding withdrawn ones."
         entriesUntil:
           type: string
           format: date-time
+          description: The entry deadline.
         exclusionsUntil:
           type: string
           format: date-time
+          description: The deadline for staff to exclude entries.
         listClosedAt:
           type: string
           format: date-time
+          description: When the entry list was closed.
         listClosesAt:
           type: string
           format: date-time
+          description: When the entry list is scheduled to close.
         listHash:
           type: string
+          description: The hash of the entry list's last line; absent until the list
+            is published.
         listReceipt:
           type: string
+          description: A compact JWS of `listHash`; may be absent for ballots run
+            by version 1.0.0.
         stage:
           type: string
+          description: "The current stage. `REVIEW`: entries have closed. `LISTED`:\
+            \ the entry list is published. `DRAWN`: the result is published and the\
+            \ winners have orders."
           enum:
           - PLANNED
           - ENTERING
@@ -15589,6 +16460,8 @@ components:
         winsMax:
           type: integer
           format: int32
+          description: The maximum number of wines that one customer can win; absent
+            for no limit.
       required:
       - drawAt
       - entries
@@ -15598,32 +16471,40 @@ components:
       - stage
     BankAccount:
       type: object
+      description: "The merchant's bank account for transfers, as shown to customers."
       properties:
         bank:
           type: string
+          description: The bank name.
         holder:
           type: string
+          description: The account holder.
         number:
           type: string
+          description: The account number or IBAN.
       required:
       - bank
       - holder
       - number
     BankAccountForm:
       type: object
+      description: The bank account that receives transfers.
       properties:
         bank:
           type: string
+          description: The bank name.
           maxLength: 100
           minLength: 1
           pattern: "^(?:[^\\x00-\\x1f]*)$"
         holder:
           type: string
+          description: The account holder's name.
           maxLength: 100
           minLength: 1
           pattern: "^(?:[^\\x00-\\x1f]*)$"
         number:
           type: string
+          description: The IBAN or account number.
           maxLength: 100
           minLength: 1
           pattern: "^(?:[^\\x00-\\x1f]*)$"
@@ -15633,27 +16514,39 @@ components:
       - number
     BankTransferView:
       type: object
+      description: A transfer imported from a bank statement.
       properties:
         amount:
           type: integer
           format: int64
+          description: "The amount, in minor units of `currency`; negative if the\
+            \ bank reversed a credit."
         bookedOn:
           type: string
           format: date
+          description: The bank's booking date.
         currency:
           type: string
+          description: The ISO 4217 currency code.
         customerId:
           type: string
           format: uuid
+          description: The matched order's customer ID.
         decidedAt:
           type: string
           format: date-time
+          description: When the transfer was recorded or dismissed.
         decidedBy:
           type: string
+          description: The staff member who recorded or dismissed the transfer.
         decimalAmount:
           type: string
+          description: "The amount in major units, for clients that do not know the\
+            \ currency."
         effect:
           type: string
+          description: The effect of recording the transfer. `PAYS` means that it
+            settles the order exactly.
           enum:
           - PAYS
           - TOO_LITTLE
@@ -15666,8 +16559,10 @@ components:
         id:
           type: string
           format: uuid
+          description: The transfer ID.
         matchedBy:
           type: string
+          description: How the transfer was matched to the order.
           enum:
           - REFERENCE
           - ORDER_NUMBER
@@ -15676,8 +16571,12 @@ components:
         missing:
           type: integer
           format: int64
+          description: "The order's outstanding balance before this transfer, in minor\
+            \ units of the shop's currency."
         obstacle:
           type: string
+          description: Why the transfer cannot be recorded. `BATCH` is a batch booking
+            whose individual amounts are missing or do not add up.
           enum:
           - OTHER_ACCOUNT
           - REVERSAL
@@ -15686,14 +16585,20 @@ components:
         orderId:
           type: string
           format: uuid
+          description: The matched order's ID.
         ownOrder:
           type: boolean
+          description: Whether separation of duties requires another staff member
+            to handle the transfer.
         payer:
           type: string
+          description: The payer's name.
         remittance:
           type: string
+          description: The remittance information.
         state:
           type: string
+          description: The reconciliation status.
           enum:
           - MATCHED
           - UNMATCHED
@@ -15702,11 +16607,15 @@ components:
           - DISMISSED
         sure:
           type: boolean
+          description: Whether the transfer references its order and equals the outstanding
+            balance.
         uploadedAt:
           type: string
           format: date-time
+          description: When the statement was uploaded.
         uploadedBy:
           type: string
+          description: The staff member who uploaded the statement.
       required:
       - amount
       - bookedOn
@@ -15722,42 +16631,55 @@ components:
       - uploadedBy
     BillingAddress:
       type: object
+      description: "The billing address on an order's invoices. Tax and registration\
+        \ numbers are not validated, because no validator covers every valid format."
       properties:
         businessNumber:
           type: string
+          description: "The company registration number, such as a SIREN."
           maxLength: 30
           minLength: 0
         company:
           type: string
+          description: The company name.
           maxLength: 100
           minLength: 0
         country:
           type: string
+          description: The ISO 3166-1 alpha-2 country code.
           pattern: "^(?:[A-Z]{2})$"
         line1:
           type: string
+          description: The first address line.
           maxLength: 200
           minLength: 1
           pattern: ^\s*\S
         line2:
           type: string
+          description: The second address line.
           maxLength: 200
           minLength: 0
         name:
           type: string
+          description: The person's name.
           maxLength: 100
           minLength: 1
           pattern: ^\s*\S
         postalCode:
           type: string
+          description: The postal code.
           maxLength: 20
           minLength: 0
         town:
           type: string
+          description: "The town or city; absent where it is part of the first line,\
+            \ as in Korea."
           maxLength: 100
           minLength: 0
         vatNumber:
           type: string
+          description: "The company's VAT number; printed on the invoice, with no\
+            \ effect on the VAT charged."
           maxLength: 30
           minLength: 0
       required:
@@ -15766,9 +16688,11 @@ components:
       - name
     BlockReason:
       type: object
+      description: A request to block an account.
       properties:
         reason:
           type: string
+          description: Why the account is blocked.
           maxLength: 500
           minLength: 1
           pattern: ^\s*\S
@@ -15776,17 +16700,21 @@ components:
       - reason
     Bottles:
       type: object
+      description: A request to return units of one wine.
       properties:
         productId:
           type: string
           format: uuid
+          description: The product ID.
         quantity:
           type: integer
           format: int32
+          description: The number of units to return.
           maximum: 999
           minimum: 1
         reason:
           type: string
+          description: The return reason; defaults to `CHANGED_MIND`.
           enum:
           - CHANGED_MIND
           - DAMAGED
@@ -15797,28 +16725,37 @@ components:
       - quantity
     BoughtLine:
       type: object
+      description: A line item as originally paid for.
       properties:
         name:
           type: string
+          description: The product title in English.
         nameFr:
           type: string
+          description: The product title in French.
         nameKo:
           type: string
+          description: The product title in Korean.
         packSize:
           type: integer
           format: int32
+          description: The number of bottles per unit; absent for single bottles.
         productId:
           type: string
           format: uuid
+          description: The product ID.
         quantity:
           type: integer
           format: int32
+          description: The number of units paid for.
         refunded:
           type: integer
           format: int32
+          description: The number of units since cancelled or refunded.
         unitPrice:
           type: integer
           format: int64
+          description: "The unit price, in minor units of the shop's currency."
       required:
       - productId
       - quantity
@@ -15826,15 +16763,20 @@ components:
       - unitPrice
     Box:
       type: object
+      description: The other orders in a box (a combined shipment).
       properties:
         apart:
           type: array
+          description: "The orders that are unpaid, on hold or were shipped separately."
           items:
             $ref: "#/components/schemas/OrderView"
         full:
           type: boolean
+          description: "Whether the box has reached its order limit, counting ended\
+            \ orders."
         together:
           type: array
+          description: The orders that ship in the same parcel.
           items:
             $ref: "#/components/schemas/OrderView"
       required:
@@ -15843,36 +16785,48 @@ components:
       - together
     BoxChoice:
       type: object
+      description: A request to ship an order together with a paid order.
       properties:
         orderId:
           type: string
           format: uuid
+          description: The paid order's ID.
       required:
       - orderId
     CallOffView:
       type: object
+      description: The progress of a sale cancellation.
       properties:
         cancelled:
           type: integer
           format: int32
+          description: "The number of orders cancelled, or from which the wine was\
+            \ removed."
         finished:
           type: boolean
+          description: Whether the cancellation is complete.
         message:
           type: string
+          description: The cancellation message sent to customers.
         open:
           type: integer
           format: int32
+          description: The number of orders still to cancel.
         requestedAt:
           type: string
           format: date-time
+          description: When the cancellation was requested.
         sent:
           type: array
+          description: "The IDs of orders that were already shipped or collected,\
+            \ and are not cancelled."
           items:
             type: string
             format: uuid
         told:
           type: integer
           format: int32
+          description: The number of customers notified.
       required:
       - cancelled
       - finished
@@ -15883,40 +16837,54 @@ components:
       - told
     Campaign:
       type: object
+      description: A coupon campaign.
       properties:
         closedAt:
           type: string
           format: date-time
+          description: When staff ended the campaign early; otherwise absent.
         createdAt:
           type: string
           format: date-time
+          description: The creation time.
         discount:
           $ref: "#/components/schemas/Discount"
+          description: The discount that a coupon gives.
         id:
           type: string
           format: uuid
+          description: The campaign ID.
         lotteryHash:
           type: string
+          description: "The hash of the lottery secret, which orders the claims made\
+            \ in the last second before `validFrom`."
         minimumSubtotal:
           type: integer
           format: int64
+          description: "The minimum order subtotal, in minor units of the shop's currency."
         name:
           type: string
+          description: The campaign name.
         quantity:
           type: integer
           format: int32
+          description: The number of coupons issued so far.
         remaining:
           type: integer
           format: int64
+          description: The number of coupons that can be claimed immediately.
         validFrom:
           type: string
           format: date-time
+          description: The start of the validity period; absent if valid immediately.
         validUntil:
           type: string
           format: date-time
+          description: The end of the validity period.
         waiting:
           type: integer
           format: int64
+          description: The number of customers on the waitlist.
       required:
       - createdAt
       - discount
@@ -15929,9 +16897,11 @@ components:
       - waiting
     Cancellation:
       type: object
+      description: A request to cancel all or part of an order.
       properties:
         lines:
           type: array
+          description: The items to cancel; omit to cancel the whole order.
           items:
             $ref: "#/components/schemas/RequestedLine"
           maxItems: 20
@@ -15939,46 +16909,62 @@ components:
           x-nullable: true
         message:
           type: string
+          description: "A message from staff, shown to the customer on the order page\
+            \ and in the email."
           maxLength: 500
           minLength: 0
         reason:
           type: string
+          description: "An internal note, visible only to staff."
           maxLength: 500
           minLength: 0
     ChangeEmail:
       type: object
+      description: A request to change the email address.
       properties:
         email:
           type: string
           format: email
+          description: The new email address.
           maxLength: 254
         password:
           type: string
           format: password
+          description: The current password; omitted by a passwordless user with an
+            unconfirmed address.
           maxLength: 128
           minLength: 1
       required:
       - email
     ChangedCell:
       type: object
+      description: A field changed by an import.
       properties:
         field:
           type: string
+          description: The field name.
         from:
           type: string
+          description: The old value; absent if empty.
         to:
           type: string
+          description: The new value; absent if empty.
       required:
       - field
     ChangedOrder:
       type: object
+      description: The current state of a changed order.
       properties:
         order:
           $ref: "#/components/schemas/OrderView"
+          description: The order details.
         payment:
           $ref: "#/components/schemas/ChangedPayment"
+          description: "The order's payment, for the `SUPPORT` and `ACCOUNTING` roles\
+            \ only; absent before the first payment attempt."
         refunds:
           type: array
+          description: The order's refunds.
           items:
             $ref: "#/components/schemas/RefundView"
       required:
@@ -15986,32 +16972,41 @@ components:
       - refunds
     ChangedOrders:
       type: object
+      description: A page of the order change feed.
       properties:
         changes:
           type: array
+          description: The changed orders.
           items:
             $ref: "#/components/schemas/ChangedOrder"
         cursor:
           type: string
+          description: The cursor to send in the next request.
         hasMore:
           type: boolean
+          description: Whether more changes can be fetched immediately.
       required:
       - changes
       - cursor
       - hasMore
     ChangedPayment:
       type: object
+      description: A payment in the order change feed.
       properties:
         amount:
           type: integer
           format: int64
+          description: "The payment amount, in minor units of the shop's currency."
         capturedAt:
           type: string
           format: date-time
+          description: When the payment was captured.
         reference:
           type: string
+          description: The provider's payment ID.
         status:
           type: string
+          description: The payment status.
           enum:
           - AUTHORIZING
           - FAILED
@@ -16022,160 +17017,215 @@ components:
           - RETURNED
         test:
           type: boolean
+          description: Whether this is a test payment.
       required:
       - amount
       - status
       - test
     ChangedProduct:
       type: object
+      description: An updated product.
       properties:
         abv:
           type:
           - number
           - "null"
+          description: "The alcohol by volume, in percent."
         advertised:
           type: boolean
+          description: Whether the product is being advertised; false while advertising
+            is suspended.
         allergens:
           type:
           - string
           - "null"
+          description: The allergen statement from the label.
         allergensFr:
           type:
           - string
           - "null"
+          description: The `allergens` in French.
         allergensKo:
           type:
           - string
           - "null"
+          description: The `allergens` in Korean.
         available:
           type: integer
           format: int32
+          description: The number of units that can be ordered now.
         barcode:
           type:
           - string
           - "null"
+          description: The barcode (GTIN) of the bottle or case; vintages may share
+            one.
         bottleMl:
           type: integer
           format: int32
+          description: "The bottle size, in millilitres; 750 for a new product by\
+            \ default."
         carbohydrate:
           type:
           - number
           - "null"
+          description: "The carbohydrate per 100 ml, in grams."
         country:
           type: string
+          description: The country of origin.
         description:
           type:
           - string
           - "null"
+          description: The product description.
         descriptionFr:
           type:
           - string
           - "null"
+          description: The `description` in French.
         descriptionKo:
           type:
           - string
           - "null"
+          description: The `description` in Korean.
         energyKcal:
           type:
           - integer
           - "null"
           format: int32
+          description: "The energy per 100 ml, in kilocalories."
         energyKj:
           type:
           - integer
           - "null"
           format: int32
+          description: "The energy per 100 ml, in kilojoules."
         featured:
           type: boolean
+          description: Whether the product is listed first on the home page.
         forSale:
           type: boolean
+          description: Whether the product is published and accepts catalogue orders.
         grapes:
           type: array
+          description: The grape varieties; empty if unknown. Requests may send a
+            single name instead of a list.
           items:
             type: string
         id:
           type: string
           format: uuid
+          description: The product ID.
         ingredients:
           type:
           - string
           - "null"
+          description: The ingredient list.
         ingredientsFr:
           type:
           - string
           - "null"
+          description: The `ingredients` in French.
         ingredientsKo:
           type:
           - string
           - "null"
+          description: The `ingredients` in Korean.
         localized:
           $ref: "#/components/schemas/Localized"
+          description: "The translated country, region, grapes, food pairings and\
+            \ critics."
         lwin:
           type:
           - string
           - "null"
+          description: "The Liv-ex Wine Identification Number (LWIN), with 7, 11,\
+            \ 16 or 18 digits."
         name:
           type: string
+          description: The wine name.
         nameFr:
           type:
           - string
           - "null"
+          description: The `name` in French.
         nameKo:
           type:
           - string
           - "null"
+          description: The `name` in Korean.
         nonVintage:
           type: boolean
+          description: Whether the wine is a blend of several years.
         openOrders:
           type: array
+          description: "The IDs of the oldest 1,000 unpaid, backordered or unshipped\
+            \ orders; present only if the product was taken off sale. These orders\
+            \ are not cancelled."
           items:
             type: string
             format: uuid
         packSize:
           type: integer
           format: int32
+          description: The number of bottles sold as one unit; 1 for a new product
+            by default.
         pairings:
           type: array
+          description: The food pairings.
           items:
             type: string
         photo:
           type:
           - string
           - "null"
+          description: The URL of the main photo.
         photos:
           type: array
+          description: "The URLs of all photos, starting with `photo`."
           items:
             type: string
         price:
           type: integer
           format: int64
+          description: "The price of one bottle or pack, in minor units of the shop's\
+            \ currency."
         priceBefore:
           type:
           - integer
           - "null"
           format: int64
+          description: "The lowest price in the weeks before a recent price cut, in\
+            \ minor units of the shop's currency."
         producer:
           type: string
+          description: The producer name.
         producerFr:
           type:
           - string
           - "null"
+          description: The `producer` in French.
         producerKo:
           type:
           - string
           - "null"
+          description: The `producer` in Korean.
         region:
           type: string
+          description: "The region, with its parts separated by commas; empty if unknown."
         scores:
           type: array
+          description: The critic scores.
           items:
             $ref: "#/components/schemas/Score"
         sku:
           type:
           - string
           - "null"
+          description: The merchant's unique stock keeping unit (SKU).
         status:
           type: string
+          description: The publication status; `PUBLISHED` for a new product by default.
           enum:
           - DRAFT
           - PUBLISHED
@@ -16184,26 +17234,35 @@ components:
           type:
           - number
           - "null"
+          description: "The sugars per 100 ml, in grams."
         tastingNote:
           type:
           - string
           - "null"
+          description: The tasting note.
         tastingNoteFr:
           type:
           - string
           - "null"
+          description: The `tastingNote` in French.
         tastingNoteKo:
           type:
           - string
           - "null"
+          description: The `tastingNote` in Korean.
         title:
           type: string
+          description: "The display title: producer, name, vintage, and the size unless\
+            \ it is one 750 ml bottle."
         titleFr:
           type: string
+          description: The `title` in French.
         titleKo:
           type: string
+          description: The `title` in Korean.
         type:
           type: string
+          description: The wine type.
           enum:
           - RED
           - WHITE
@@ -16216,9 +17275,11 @@ components:
           - integer
           - "null"
           format: int32
+          description: The vintage year.
         waiting:
           type: integer
           format: int32
+          description: The number of backorders.
       required:
       - abv
       - advertised
@@ -16266,19 +17327,28 @@ components:
       - waiting
     Check:
       type: object
+      description: The result of checking one audit rule.
       properties:
         detail:
           type: string
+          description: "The first violations, or why the check could not run; empty\
+            \ if it passed."
         holds:
           type: boolean
+          description: Whether the check passed.
         name:
           type: string
+          description: The rule's title in English.
         offenders:
           $ref: "#/components/schemas/Offenders"
+          description: The violations; absent if the check passed or could not run.
         ruleId:
           type: string
+          description: "The rule ID; not an enum, because later versions add rules."
         title:
           $ref: "#/components/schemas/LocalizedText"
+          description: The rule's title in each language. The wording may change between
+            versions.
       required:
       - detail
       - holds
@@ -16287,23 +17357,29 @@ components:
       - title
     CheckedList:
       type: object
+      description: The validation result for an allocation list.
       properties:
         rows:
           type: array
+          description: "The rows, each with its customer or error."
           items:
             $ref: "#/components/schemas/CheckedRow"
       required:
       - rows
     CheckedRow:
       type: object
+      description: A validated row of an allocation list.
       properties:
         customerId:
           type: string
           format: uuid
+          description: The matched customer's ID.
         email:
           type: string
+          description: The customer's email address.
         fault:
           type: string
+          description: The validation error; absent if the row is valid.
           enum:
           - NO_ADDRESS
           - NO_MEMBER
@@ -16312,25 +17388,31 @@ components:
           - NO_QUANTITY
         name:
           type: string
+          description: The matched customer's name.
         quantities:
           type: array
+          description: "The units of each wine, in sale item order."
           items:
             type: integer
             format: int32
         quantity:
           type: integer
           format: int32
+          description: The units of the first wine.
         row:
           type: integer
           format: int32
+          description: "The row number, starting at 1."
       required:
       - email
       - row
     Checklist:
       type: object
+      description: The shop's launch checklist.
       properties:
         gaps:
           type: array
+          description: The setup steps that are still incomplete.
           items:
             type: string
             enum:
@@ -16346,15 +17428,20 @@ components:
             - TRIAL_ORDER
         missingParticulars:
           type: array
+          description: "The legally required business details that are missing, by\
+            \ field name."
           items:
             type: string
         settings:
           $ref: "#/components/schemas/ShopSettings"
+          description: The current shop settings.
         trialOrder:
           $ref: "#/components/schemas/TrialOrder"
+          description: "The most recent order, if any."
         withdrawalDaysMin:
           type: integer
           format: int32
+          description: "The statutory minimum return period, in days."
       required:
       - gaps
       - missingParticulars
@@ -16362,13 +17449,16 @@ components:
       - withdrawalDaysMin
     CheckoutOptions:
       type: object
+      description: The checkout options for a new order.
       properties:
         stores:
           type: array
+          description: The stores that accept pick-up orders.
           items:
             $ref: "#/components/schemas/Store"
         ways:
           type: array
+          description: The payment methods available to the caller.
           items:
             $ref: "#/components/schemas/OrderWay"
       required:
@@ -16376,46 +17466,59 @@ components:
       - ways
     Choice:
       type: object
+      description: A facet value. The filter accepts its name in any language; vintages
+        and sizes are the same in all languages.
       properties:
         en:
           type: string
+          description: The name in English.
         fr:
           type: string
+          description: The name in French.
         ko:
           type: string
+          description: The name in Korean.
         wines:
           type: integer
           format: int32
+          description: The number of matching products.
       required:
       - en
       - ko
       - wines
     Choices:
       type: object
+      description: The values of a search facet that have matching products.
       properties:
         content:
           type: array
+          description: The facet values.
           items:
             $ref: "#/components/schemas/Choice"
         total:
           type: integer
           format: int32
+          description: "The total number of values, including those omitted from `content`."
       required:
       - content
       - total
     ChosenRepair:
       type: object
+      description: A request to run a previewed repair.
       properties:
         name:
           type: string
+          description: The repair name.
           pattern: "^(?:[A-Z_]{1,50})$"
         service:
           type: string
+          description: The service that offers the repair.
           maxLength: 50
           minLength: 1
           pattern: ^\s*\S
         version:
           type: string
+          description: The version from the preview.
           pattern: "^(?:[0-9a-f]{16})$"
       required:
       - name
@@ -16423,90 +17526,115 @@ components:
       - version
     ClaimLinkRequest:
       type: object
+      description: "A request for a link to claim an imported account, by either email\
+        \ address or customer ID."
       properties:
         customerId:
           type: string
           format: uuid
+          description: The customer ID.
         email:
           type: string
           format: email
+          description: The email address.
           maxLength: 254
     ClaimResponse:
       type: object
+      description: The result of a coupon claim.
       properties:
         couponCode:
           type: string
+          description: The coupon code; absent while on the waitlist.
         outcome:
           type: string
+          description: Whether the customer received a coupon or joined the waitlist.
           enum:
           - ASSIGNED
           - WAITING
         position:
           type: integer
           format: int64
+          description: "The waitlist position, starting at 1."
       required:
       - outcome
     ClaimToken:
       type: object
+      description: A request to look up an imported account by its claim token.
       properties:
         token:
           type: string
           format: password
+          description: The token from the emailed link.
       required:
       - token
     ClockOffset:
       type: object
+      description: A database server's clock skew.
       properties:
         aheadMillis:
           type: integer
           format: int64
+          description: "How far the server's clock is ahead, in milliseconds; negative\
+            \ if it is behind."
         server:
           type: string
+          description: "The server: `PostgreSQL` or `Redis`."
       required:
       - aheadMillis
       - server
     CloseCampaign:
       type: object
+      description: A request to end a campaign early.
       properties:
         reason:
           type: string
+          description: Why the campaign is ended.
           maxLength: 500
           minLength: 1
           pattern: "^(?:\\P{Cc}*)$"
         revoke:
           type: boolean
+          description: Whether to also invalidate unused coupons.
       required:
       - reason
     Closure:
       type: object
+      description: "A holiday closure, during which the shop accepts no new orders."
       properties:
         from:
           type: string
           format: date-time
+          description: When the closure starts.
         message:
           $ref: "#/components/schemas/LocalizedText"
+          description: The notice shown to customers.
         until:
           type: string
           format: date-time
+          description: When the shop reopens.
       required:
       - from
       - message
       - until
     ClosureMessage:
       type: object
+      description: "A closure notice, by language."
       properties:
         en:
           type: string
+          description: The English text.
           maxLength: 300
           minLength: 1
           pattern: ^\s*\S
         fr:
           type: string
+          description: The French text.
           maxLength: 300
           minLength: 1
           pattern: ^\s*\S
         ko:
           type: string
+          description: The Korean text.
           maxLength: 300
           minLength: 1
           pattern: ^\s*\S
@@ -16515,96 +17643,133 @@ components:
       - ko
     ClosureView:
       type: object
+      description: The shop's holiday closure status.
       properties:
         closed:
           type: boolean
+          description: Whether the shop is currently closed.
         closure:
           $ref: "#/components/schemas/Closure"
+          description: "The current or next closure, if any."
       required:
       - closed
     Code:
       type: object
+      description: A request to confirm two-factor authentication.
       properties:
         code:
           type: string
           format: password
+          description: The TOTP code from the authenticator app.
       required:
       - code
     ColumnReading:
       type: object
+      description: How one field of a product import is parsed.
       properties:
         field:
           type: string
+          description: The field name.
         highest:
           type: string
+          description: "The highest parsed value, in the export format; absent for\
+            \ text fields."
         lowest:
           type: string
+          description: "The lowest parsed value, in the export format; absent for\
+            \ text fields."
         questions:
           type: array
+          description: "The questions about ambiguous values: unanswered first, then\
+            \ by affected rows."
           items:
             $ref: "#/components/schemas/ReadingQuestion"
         title:
           type: string
+          description: The column header; empty if there is none.
       required:
       - field
       - questions
       - title
     CompletedDrafts:
       type: object
+      description: The result of completing import drafts.
       properties:
         created:
           type: integer
           format: int32
+          description: The number of drafts that became products.
         duplicates:
           type: integer
           format: int32
+          description: The number of drafts left unchanged because the product already
+            exists.
         incomplete:
           type: integer
           format: int32
+          description: The number of drafts that still have missing fields.
       required:
       - created
       - duplicates
       - incomplete
     Conditions:
       type: object
+      description: "The delivery, VAT and return conditions that apply to an order."
       properties:
         deliveryCost:
           type: integer
           format: int64
+          description: "The delivery cost for one bottle in the order's zone, in minor\
+            \ units of the shop's currency."
         deliveryFreeFrom:
           type: integer
           format: int64
+          description: "The free delivery threshold, in minor units of the shop's\
+            \ currency; absent if there is none."
         export:
           type: boolean
+          description: True for a VAT-exempt export; otherwise absent.
         vatPercent:
           type: number
+          description: "The destination's VAT rate, as a percentage."
         withdrawalDays:
           type: integer
           format: int32
+          description: "The return period, in days."
       required:
       - deliveryCost
       - withdrawalDays
     Confirmation:
       type: object
+      description: A request to confirm an email address.
       properties:
         token:
           type: string
           format: password
+          description: The token from the emailed link.
       required:
       - token
     ConsentStatement:
       type: object
+      description: The merchant's statement about imported marketing consents that
+        have no date.
       properties:
         at:
           type: string
           format: date-time
+          description: When the statement was made.
         by:
           type: string
+          description: The name of the administrator who made the statement.
         givenUntil:
           type: string
           format: date
+          description: The last day on which a consent was collected; used as the
+            date of each.
         givenWhere:
           type: string
+          description: "Where the consents were collected, such as \"the checkout\
+            \ of our earlier shop\"."
       required:
       - at
       - by
@@ -16612,27 +17777,34 @@ components:
       - givenWhere
     Contact:
       type: object
+      description: The contact details of a customer whose account was deleted.
       properties:
         email:
           type: string
+          description: The email address.
         locale:
           type: string
+          description: "A language code, such as `ko` or `en`."
         name:
           type: string
+          description: The customer's name.
       required:
       - email
       - locale
       - name
     Correction:
       type: object
+      description: A manual stock adjustment.
       properties:
         quantity:
           type: integer
           format: int32
+          description: The change in units; negative for a write-off.
           maximum: 1000000
           minimum: -1000000
         reason:
           type: string
+          description: Why the stock is adjusted.
           maxLength: 500
           minLength: 1
           pattern: ^\s*\S
@@ -16641,16 +17813,21 @@ components:
       - reason
     CounterPayment:
       type: object
+      description: A payment taken at pick-up.
       properties:
         amount:
           type: integer
           format: int64
+          description: "The exact outstanding balance, in minor units of the shop's\
+            \ currency."
           exclusiveMinimum: 0
         id:
           type: string
           format: uuid
+          description: "A client-generated entry ID, which makes the request idempotent."
         means:
           type: string
+          description: How the money was paid.
           enum:
           - CASH
           - CARD
@@ -16661,28 +17838,40 @@ components:
       - means
     CountryRules:
       type: object
+      description: A country's legal requirements and suggested settings.
       properties:
         country:
           type: string
+          description: The ISO 3166-1 alpha-2 country code.
         currency:
           type: string
+          description: The ISO 4217 currency code.
         invoiceYears:
           type: integer
           format: int32
+          description: "The suggested invoice retention period, in years."
         invoices:
           type: boolean
+          description: Whether the console suggests enabling invoices.
         minimumAge:
           type: integer
           format: int32
+          description: "The minimum age for buying wine, in years."
         pricePerLitre:
           type: boolean
+          description: Whether prices must also be shown per litre.
         vatPercent:
           type: number
+          description: "The VAT rate, in percent; absent unless one rate is known\
+            \ to apply to all wines."
         withdrawalDaysMin:
           type: integer
           format: int32
+          description: "The statutory minimum return period, in days; 0 if there is\
+            \ none."
         zone:
           type: string
+          description: The time zone ID.
       required:
       - country
       - currency
@@ -16694,42 +17883,54 @@ components:
       - zone
     CountryShipments:
       type: object
+      description: The volume shipped to one country.
       properties:
         country:
           type: string
+          description: The ISO 3166-1 alpha-2 country code.
         refunded:
           $ref: "#/components/schemas/ShippedVolume"
+          description: The shipped volume that was refunded in the period; not deducted
+            from `sent`.
         sent:
           $ref: "#/components/schemas/ShippedVolume"
+          description: "The volume shipped in the period, including replacements."
       required:
       - country
       - refunded
       - sent
     CreateCampaign:
       type: object
+      description: A request to create a coupon campaign.
       properties:
         discount:
           $ref: "#/components/schemas/Discount"
+          description: The discount that a coupon gives.
         minimumSubtotal:
           type: integer
           format: int64
+          description: "The minimum order subtotal, in minor units of the shop's currency."
           minimum: 0
         name:
           type: string
+          description: The campaign name.
           maxLength: 200
           minLength: 1
           pattern: "^(?:\\P{Cc}*)$"
         quantity:
           type: integer
           format: int32
+          description: The number of coupons to issue.
           maximum: 1000000
           minimum: 1
         validFrom:
           type: string
           format: date-time
+          description: The start of the validity period; absent if valid immediately.
         validUntil:
           type: string
           format: date-time
+          description: The end of the validity period.
       required:
       - discount
       - name
@@ -16737,20 +17938,26 @@ components:
       - validUntil
     CreatedApiKey:
       type: object
+      description: A new API key with its secret.
       properties:
         expiresAt:
           type: string
           format: date-time
+          description: The expiry time; absent if the key does not expire.
         id:
           type: string
           format: uuid
+          description: The API key ID.
         key:
           type: string
           format: password
+          description: The secret to send as a bearer token; returned only once.
         name:
           type: string
+          description: The display name.
         roles:
           type: array
+          description: The granted roles.
           items:
             type: string
             enum:
@@ -16766,17 +17973,22 @@ components:
       - roles
     Credentials:
       type: object
+      description: Login credentials. A malformed email address gets the same response
+        as an unknown one.
       properties:
         code:
           type: string
           format: password
+          description: "The two-factor authentication code, if enabled for the account."
         email:
           type: string
+          description: The email address.
           maxLength: 254
           minLength: 1
         password:
           type: string
           format: password
+          description: The current password.
           maxLength: 128
           minLength: 1
       required:
@@ -16784,39 +17996,50 @@ components:
       - password
     CustomerClaim:
       type: object
+      description: "A customer's coupon or waitlist entry, as shown to staff."
       properties:
         campaignId:
           type: string
           format: uuid
+          description: The campaign ID.
         name:
           type: string
+          description: The campaign name.
         orderId:
           type: string
           format: uuid
+          description: "The ID of the order that uses the coupon, if any."
         position:
           type: integer
           format: int32
+          description: The waitlist position; absent if the customer has the coupon.
         validUntil:
           type: string
           format: date-time
+          description: The end of the validity period.
       required:
       - campaignId
       - name
       - validUntil
     CustomerGroup:
       type: object
+      description: A customer group.
       properties:
         consenting:
           type: integer
           format: int32
+          description: The number of members who may be sent marketing emails.
         id:
           type: string
           format: uuid
+          description: The group ID.
         members:
           type: integer
           format: int32
+          description: The number of members.
         name:
           type: string
+          description: The group name.
       required:
       - consenting
       - id
@@ -16824,19 +18047,30 @@ components:
       - name
     CustomerLimits:
       type: object
+      description: "The limits on stock that one customer can reserve without paying.\
+        \ Orders from sales are excluded, because sales have their own limits."
       properties:
         bottlesMax:
           type: integer
           format: int32
+          description: The maximum number of bottles across a customer's unpaid orders;
+            0 for no limit.
         lapsedOrdersMax:
           type: integer
           format: int32
+          description: The maximum number of orders that may end unpaid within `pause`;
+            0 for no limit.
         pause:
           type: string
           format: duration
+          description: "How long a customer who reaches `lapsedOrdersMax` cannot order,\
+            \ as an ISO 8601 duration; counted from the end of the first of those\
+            \ orders."
         reservedUnitsMax:
           type: integer
           format: int32
+          description: The maximum number of units of one product across a customer's
+            backorders.
       required:
       - bottlesMax
       - lapsedOrdersMax
@@ -16844,9 +18078,11 @@ components:
       - reservedUnitsMax
     CustomerNote:
       type: object
+      description: A staff note about a customer.
       properties:
         note:
           type: string
+          description: The note text; empty to delete the note.
           maxLength: 2000
           minLength: 0
           pattern: "^(?:[\\P{Cc}\\s]*)$"
@@ -16854,37 +18090,48 @@ components:
       - note
     CustomerRecord:
       type: object
+      description: The merchant's records about a customer.
       properties:
         advertising:
           type: array
+          description: "The marketing consent history, newest first."
           items:
             $ref: "#/components/schemas/AdvertisingChoice"
         block:
           $ref: "#/components/schemas/AccountBlock"
+          description: "The account block, if any."
         consentStatement:
           $ref: "#/components/schemas/ConsentStatement"
+          description: The merchant's statement for a consent imported without a date.
         groups:
           type: array
+          description: The names of the customer's groups.
           items:
             type: string
         importedAt:
           type: string
           format: date-time
+          description: "When the account was imported, if it was."
         note:
           type: string
+          description: "The staff note, if any."
       required:
       - advertising
       - groups
     CustomerRemark:
       type: object
+      description: The customer import rows that share an error or warning.
       properties:
         count:
           type: integer
           format: int32
+          description: The number of affected rows.
         leftOut:
           type: boolean
+          description: "Whether the rows were skipped, apart from any marketing opt-out."
         remark:
           type: string
+          description: The error or warning code.
           enum:
           - NO_ADDRESS
           - REPEATED
@@ -16904,6 +18151,7 @@ components:
           - NOTE_LEFT_OUT
         rows:
           type: array
+          description: The first 100 affected rows.
           items:
             $ref: "#/components/schemas/NamedRow"
       required:
@@ -16913,29 +18161,38 @@ components:
       - rows
     CustomerSales:
       type: object
+      description: The sales to one customer.
       properties:
         customerId:
           type: string
           format: uuid
+          description: The customer ID.
         email:
           type: string
+          description: The customer's email address; absent if the account was deleted.
         figures:
           $ref: "#/components/schemas/SalesFigures"
+          description: The sales totals.
         name:
           type: string
+          description: The customer's name; absent if the account was deleted.
       required:
       - customerId
       - figures
     CustomerWebhook:
       type: object
+      description: The request body of a webhook.
       properties:
         data:
           $ref: "#/components/schemas/AboutCustomer"
+          description: The event payload.
         timestamp:
           type: string
           format: date-time
+          description: When the event occurred.
         type:
           type: string
+          description: The event type.
           enum:
           - customer.deleted
       required:
@@ -16944,27 +18201,35 @@ components:
       - type
     DatabaseState:
       type: object
+      description: The health of one service's database servers.
       properties:
         differingClocks:
           type: array
+          description: The servers whose clocks differ from the responding instance's
+            by more than two seconds.
           items:
             $ref: "#/components/schemas/ClockOffset"
         rewind:
           $ref: "#/components/schemas/Rewind"
+          description: "The unresolved data loss, if any."
         service:
           type: string
+          description: The service name.
       required:
       - differingClocks
       - service
     Databases:
       type: object
+      description: The database health of all services.
       properties:
         databases:
           type: array
+          description: The database state of each service.
           items:
             $ref: "#/components/schemas/DatabaseState"
         unavailable:
           type: array
+          description: The services that did not respond.
           items:
             type: string
       required:
@@ -16972,30 +18237,38 @@ components:
       - unavailable
     DaySales:
       type: object
+      description: The sales of one day.
       properties:
         day:
           type: string
           format: date
+          description: "The date, in the shop's time zone."
         figures:
           $ref: "#/components/schemas/SalesFigures"
+          description: The sales totals.
         startsAt:
           type: string
           format: date-time
+          description: "The start of the day, in the shop's time zone."
       required:
       - day
       - figures
       - startsAt
     DeadLetterPage:
       type: object
+      description: One page of dead letters from all services.
       properties:
         content:
           type: array
+          description: The dead letters on this page.
           items:
             $ref: "#/components/schemas/DeadLetterView"
         page:
           $ref: "#/components/schemas/Page"
+          description: The pagination details.
         unavailable:
           type: array
+          description: The services that did not respond.
           items:
             type: string
       required:
@@ -17004,42 +18277,57 @@ components:
       - unavailable
     DeadLetterView:
       type: object
+      description: A Kafka message that a consumer failed to process.
       properties:
         actions:
           type: array
+          description: The operator actions so far.
           items:
             $ref: "#/components/schemas/Action"
         at:
           type: string
           format: date-time
+          description: When the record was dead-lettered.
         attempts:
           type: integer
           format: int32
+          description: The number of processing attempts.
         consumer:
           type: string
+          description: The consumer name.
         error:
           type: string
+          description: The error from the last attempt.
         id:
           type: string
           format: uuid
+          description: The dead letter ID.
         key:
           type: string
+          description: The record key.
         messageId:
           type: string
+          description: "The message ID, if known."
         payload:
           type: string
+          description: "The record value, truncated if long."
         service:
           type: string
+          description: The service whose consumer failed.
         status:
           type: string
+          description: The status; `WAITING` until an operator redrives or discards
+            the message.
           enum:
           - WAITING
           - REDRIVEN
           - DISCARDED
         topic:
           type: string
+          description: The source topic.
         type:
           type: string
+          description: "The message type, if known."
       required:
       - actions
       - at
@@ -17052,9 +18340,12 @@ components:
       - topic
     Decision:
       type: object
+      description: The outcome of a payment dispute.
       properties:
         status:
           type: string
+          description: "The bank's decision: `LOST` for a chargeback, or `CLOSED`\
+            \ if the shop keeps the payment."
           enum:
           - OPEN
           - LOST
@@ -17063,15 +18354,19 @@ components:
       - status
     DeliveryForm:
       type: object
+      description: The delivery settings to save.
       properties:
         cost:
           type: integer
           format: int64
+          description: "The flat rate per order, in minor units of the shop's currency."
           maximum: 1000000000
           minimum: 0
           x-money: true
         countries:
           type: array
+          description: The ISO 3166-1 alpha-2 codes of the destination countries;
+            empty for all countries.
           items:
             type: string
           maxItems: 250
@@ -17079,13 +18374,18 @@ components:
         freeFrom:
           type: integer
           format: int64
+          description: "The subtotal before coupons that qualifies for free delivery,\
+            \ in minor units of the shop's currency."
           maximum: 1000000000
           minimum: 0
           x-money: true
         offered:
           type: boolean
+          description: Whether delivery is offered.
         zones:
           type: array
+          description: "The delivery zones, which override the flat cost, the free\
+            \ delivery threshold and `countries`."
           items:
             $ref: "#/components/schemas/ZoneForm"
           maxItems: 30
@@ -17097,18 +18397,22 @@ components:
       - offered
     DeliveryNotice:
       type: object
+      description: A supplier's delivery notification.
       properties:
         deliveryId:
           type: string
+          description: The supplier's delivery ID; duplicates are ignored.
           maxLength: 200
           minLength: 1
           pattern: ^\s*\S
         productId:
           type: string
           format: uuid
+          description: The product ID.
         quantity:
           type: integer
           format: int32
+          description: The number of units delivered.
           maximum: 1000000
           minimum: 1
       required:
@@ -17117,21 +18421,30 @@ components:
       - quantity
     DeliveryOffer:
       type: object
+      description: The delivery settings.
       properties:
         cost:
           type: integer
           format: int64
+          description: "The flat rate per order, in minor units of the shop's currency."
         countries:
           type: array
+          description: The ISO 3166-1 alpha-2 codes of the destination countries;
+            empty for all countries.
           items:
             type: string
         freeFrom:
           type: integer
           format: int64
+          description: "The subtotal before coupons that qualifies for free delivery,\
+            \ in minor units of the shop's currency."
         offered:
           type: boolean
+          description: Whether delivery is offered.
         zones:
           type: array
+          description: "The delivery zones, which override `cost`, `freeFrom` and\
+            \ `countries` unless empty."
           items:
             $ref: "#/components/schemas/DeliveryZone"
       required:
@@ -17141,103 +18454,145 @@ components:
       - zones
     DeliveryPrice:
       type: object
+      description: The delivery price of one parcel.
       properties:
         cost:
           type: integer
           format: int64
+          description: "The price, in minor units of the shop's currency."
         upTo:
           type: integer
           format: int32
+          description: The maximum number of bottles in the parcel; absent if unlimited.
       required:
       - cost
     DeliveryQuery:
       type: object
+      description: A request for a delivery quote.
       properties:
         bottles:
           type: integer
           format: int32
+          description: "The number of bottles in the basket, counting each case by\
+            \ its pack size."
           maximum: 1000000
           minimum: 0
         country:
           type: string
+          description: The destination's ISO 3166-1 alpha-2 code; defaults to the
+            shop's country.
           maxLength: 2
           minLength: 0
         orderId:
           type: string
           format: uuid
+          description: "The ID of one of the caller's unpaid orders, to quote instead\
+            \ of a basket."
         postalCode:
           type: string
+          description: The postal code.
           maxLength: 20
           minLength: 0
         subtotal:
           type: integer
           format: int64
+          description: "The basket subtotal before any coupon, in minor units of the\
+            \ shop's currency."
           minimum: 0
     DeliveryQuote:
       type: object
+      description: The delivery cost for a destination.
       properties:
         cost:
           type: integer
           format: int64
+          description: "The delivery cost, in minor units of the shop's currency."
         export:
           type: boolean
+          description: True for a VAT-exempt export; otherwise absent.
         freeFrom:
           type: integer
           format: int64
+          description: "The free delivery threshold, in minor units of the shop's\
+            \ currency; absent if there is none."
       required:
       - cost
     DeliveryZone:
       type: object
+      description: A set of destinations that share delivery prices and VAT.
       properties:
         countries:
           type: array
+          description: The ISO 3166-1 alpha-2 country codes; empty for all countries.
           items:
             type: string
         freeFrom:
           type: integer
           format: int64
+          description: "The subtotal before coupons that qualifies for free delivery,\
+            \ in minor units of the shop's currency."
         name:
           type: string
+          description: The unique zone name; absent only for the single zone of a
+            flat rate.
         postalCodes:
           type: array
+          description: The postal code prefixes (`63`) or ranges of equal-length prefixes
+            (`63000..63644`) in the zone's only country; empty for all postal codes.
           items:
             type: string
         prices:
           type: array
+          description: The prices by parcel size.
           items:
             $ref: "#/components/schemas/DeliveryPrice"
         vat:
           $ref: "#/components/schemas/ZoneVat"
+          description: The zone's VAT; absent if the shop's rate applies.
       required:
       - countries
       - postalCodes
       - prices
     DirectPayment:
       type: object
+      description: "An order's offline payment: at pick-up or by bank transfer."
       properties:
         entries:
           type: array
+          description: The recorded payments and repayments; staff only.
           items:
             $ref: "#/components/schemas/MoneyEntry"
         inDoubt:
           type: boolean
+          description: "True while the audit flags the order, even after it has ended;\
+            \ staff only."
         missing:
           type: integer
           format: int64
+          description: "The outstanding balance, in minor units of the shop's currency."
         received:
           type: integer
           format: int64
+          description: "The amount recorded, less repaid overpayments, in minor units\
+            \ of the shop's currency."
         reinstatedAs:
           type: string
           format: uuid
+          description: The ID of the order that this expired order's payment moved
+            to.
         reinstates:
           type: string
           format: uuid
+          description: The ID of the expired order whose late payment moved to this
+            order.
         surplus:
           type: integer
           format: int64
+          description: "The overpayment that staff must repay, in minor units of the\
+            \ shop's currency."
         way:
           type: string
+          description: The offline payment method.
           enum:
           - PROVIDER
           - AT_PICKUP
@@ -17249,25 +18604,33 @@ components:
       - way
     DirectoryEntry:
       type: object
+      description: A customer directory entry.
       properties:
         consenting:
           type: boolean
+          description: Whether the customer may be sent marketing emails.
         email:
           type: string
+          description: The email address.
         groups:
           type: array
+          description: The IDs of the customer's groups.
           items:
             type: string
             format: uuid
         id:
           type: string
           format: uuid
+          description: The customer ID.
         name:
           type: string
+          description: The customer's name.
         note:
           type: string
+          description: "The staff note, if any."
         unclaimed:
           type: boolean
+          description: Whether the account was imported and has not been claimed.
       required:
       - consenting
       - email
@@ -17277,9 +18640,11 @@ components:
       - unclaimed
     Discard:
       type: object
+      description: A request to discard a dead letter.
       properties:
         reason:
           type: string
+          description: Why the message is discarded.
           maxLength: 500
           minLength: 1
           pattern: ^\s*\S
@@ -17287,37 +18652,48 @@ components:
       - reason
     Discount:
       type: object
+      description: A coupon's discount.
       properties:
         max:
           type: integer
           format: int64
+          description: "The cap on a percentage discount, in minor units of the shop's\
+            \ currency."
           minimum: 1
         type:
           type: string
+          description: Whether the discount is a fixed amount or a percentage.
           enum:
           - AMOUNT
           - PERCENT
         value:
           type: integer
           format: int64
+          description: "The percentage for `PERCENT`, or the amount for `AMOUNT`,\
+            \ in minor units of the shop's currency."
           minimum: 1
       required:
       - type
       - value
     DraftCompletion:
       type: object
+      description: The values for missing fields of import drafts. Values from the
+        file are kept.
       properties:
         bottleMl:
           type: integer
           format: int32
+          description: "The bottle size, in millilitres."
           maximum: 30000
           minimum: 20
         country:
           type: string
+          description: The country of origin.
           maxLength: 100
           minLength: 0
         ids:
           type: array
+          description: The draft IDs.
           items:
             type: string
             format: uuid
@@ -17325,26 +18701,33 @@ components:
           minItems: 1
         name:
           type: string
+          description: The wine name.
           maxLength: 200
           minLength: 0
         packSize:
           type: integer
           format: int32
+          description: The number of bottles sold as one unit.
           maximum: 99
           minimum: 1
         price:
           type: integer
           format: int64
+          description: "The unit price, in minor units of the shop's currency."
           maximum: 1000000000
           minimum: 1
         producer:
           type: string
+          description: The producer name.
           maxLength: 200
           minLength: 0
         publish:
           type: boolean
+          description: "Whether to publish the completed products, unless the file\
+            \ hides them."
         type:
           type: string
+          description: The wine type.
           enum:
           - RED
           - WHITE
@@ -17354,14 +18737,17 @@ components:
           - FORTIFIED
         vintage:
           type: string
+          description: The vintage.
           pattern: "^(?:(18|19|20)[0-9]{2}|NV)$"
       required:
       - ids
     DraftSelection:
       type: object
+      description: A selection of import drafts.
       properties:
         ids:
           type: array
+          description: The draft IDs.
           items:
             type: string
             format: uuid
@@ -17371,259 +18757,334 @@ components:
       - ids
     EarlierAddress:
       type: object
+      description: A delivery address from a previous order.
       properties:
         address:
           $ref: "#/components/schemas/Address"
+          description: The delivery address.
         id:
           type: string
           format: uuid
+          description: The ID of the most recent order with this address.
         note:
           type: string
+          description: The delivery instructions on that order.
       required:
       - address
       - id
     EditAgeForm:
       type: object
+      description: "An update to one settings section, with optimistic locking."
       properties:
         basedOn:
           type: integer
           format: int64
+          description: The settings version that the client last read.
           minimum: 0
         value:
           $ref: "#/components/schemas/AgeForm"
+          description: The complete new contents of the section.
       required:
       - basedOn
       - value
     EditDeliveryForm:
       type: object
+      description: "An update to one settings section, with optimistic locking."
       properties:
         basedOn:
           type: integer
           format: int64
+          description: The settings version that the client last read.
           minimum: 0
         value:
           $ref: "#/components/schemas/DeliveryForm"
+          description: The complete new contents of the section.
       required:
       - basedOn
       - value
     EditInvoicingForm:
       type: object
+      description: "An update to one settings section, with optimistic locking."
       properties:
         basedOn:
           type: integer
           format: int64
+          description: The settings version that the client last read.
           minimum: 0
         value:
           $ref: "#/components/schemas/InvoicingForm"
+          description: The complete new contents of the section.
       required:
       - basedOn
       - value
     EditLanguagesForm:
       type: object
+      description: "An update to one settings section, with optimistic locking."
       properties:
         basedOn:
           type: integer
           format: int64
+          description: The settings version that the client last read.
           minimum: 0
         value:
           $ref: "#/components/schemas/LanguagesForm"
+          description: The complete new contents of the section.
       required:
       - basedOn
       - value
     EditLegalTextForm:
       type: object
+      description: "An update to one settings section, with optimistic locking."
       properties:
         basedOn:
           type: integer
           format: int64
+          description: The settings version that the client last read.
           minimum: 0
         value:
           $ref: "#/components/schemas/LegalTextForm"
+          description: The complete new contents of the section.
       required:
       - basedOn
       - value
     EditLimitsForm:
       type: object
+      description: "An update to one settings section, with optimistic locking."
       properties:
         basedOn:
           type: integer
           format: int64
+          description: The settings version that the client last read.
           minimum: 0
         value:
           $ref: "#/components/schemas/LimitsForm"
+          description: The complete new contents of the section.
       required:
       - basedOn
       - value
     EditLookForm:
       type: object
+      description: "An update to one settings section, with optimistic locking."
       properties:
         basedOn:
           type: integer
           format: int64
+          description: The settings version that the client last read.
           minimum: 0
         value:
           $ref: "#/components/schemas/LookForm"
+          description: The complete new contents of the section.
       required:
       - basedOn
       - value
     EditMerchantForm:
       type: object
+      description: "An update to one settings section, with optimistic locking."
       properties:
         basedOn:
           type: integer
           format: int64
+          description: The settings version that the client last read.
           minimum: 0
         value:
           $ref: "#/components/schemas/MerchantForm"
+          description: The complete new contents of the section.
       required:
       - basedOn
       - value
     EditOpeningForm:
       type: object
+      description: "An update to one settings section, with optimistic locking."
       properties:
         basedOn:
           type: integer
           format: int64
+          description: The settings version that the client last read.
           minimum: 0
         value:
           $ref: "#/components/schemas/OpeningForm"
+          description: The complete new contents of the section.
       required:
       - basedOn
       - value
     EditPickupForm:
       type: object
+      description: "An update to one settings section, with optimistic locking."
       properties:
         basedOn:
           type: integer
           format: int64
+          description: The settings version that the client last read.
           minimum: 0
         value:
           $ref: "#/components/schemas/PickupForm"
+          description: The complete new contents of the section.
       required:
       - basedOn
       - value
     EditRegionForm:
       type: object
+      description: "An update to one settings section, with optimistic locking."
       properties:
         basedOn:
           type: integer
           format: int64
+          description: The settings version that the client last read.
           minimum: 0
         value:
           $ref: "#/components/schemas/RegionForm"
+          description: The complete new contents of the section.
       required:
       - basedOn
       - value
     EditTimesToPayForm:
       type: object
+      description: "An update to one settings section, with optimistic locking."
       properties:
         basedOn:
           type: integer
           format: int64
+          description: The settings version that the client last read.
           minimum: 0
         value:
           $ref: "#/components/schemas/TimesToPayForm"
+          description: The complete new contents of the section.
       required:
       - basedOn
       - value
     EditVatForm:
       type: object
+      description: "An update to one settings section, with optimistic locking."
       properties:
         basedOn:
           type: integer
           format: int64
+          description: The settings version that the client last read.
           minimum: 0
         value:
           $ref: "#/components/schemas/VatForm"
+          description: The complete new contents of the section.
       required:
       - basedOn
       - value
     EditWaysToPayForm:
       type: object
+      description: "An update to one settings section, with optimistic locking."
       properties:
         basedOn:
           type: integer
           format: int64
+          description: The settings version that the client last read.
           minimum: 0
         value:
           $ref: "#/components/schemas/WaysToPayForm"
+          description: The complete new contents of the section.
       required:
       - basedOn
       - value
     EndLogin:
       type: object
+      description: A request to revoke a session.
       properties:
         password:
           type: string
           format: password
+          description: The current password; omitted by passwordless users.
           maxLength: 128
           minLength: 1
     Enrolment:
       type: object
+      description: The TOTP setup details for an authenticator app.
       properties:
         qrCode:
           type: string
+          description: "The QR code of `uri`, as a data URI."
         secret:
           type: string
+          description: "The secret, for manual entry."
         uri:
           type: string
+          description: The `otpauth` URI.
       required:
       - qrCode
       - secret
       - uri
     EntryItem:
       type: object
+      description: One wine in a sale entry.
       properties:
         lost:
           type: integer
           format: int32
+          description: The additional units won in the published result that the shop
+            can no longer supply; absent if there are none.
         orderId:
           type: string
           format: uuid
+          description: "The ID of the order for this wine, if any."
         place:
           type: integer
           format: int32
+          description: "The position in the ballot draw for this wine, starting at\
+            \ 1."
         position:
           type: integer
           format: int64
+          description: The position on this wine's waitlist.
         productId:
           type: string
           format: uuid
+          description: The product ID.
         quantity:
           type: integer
           format: int32
+          description: "The units admitted, or requested in a draw; 0 if the customer\
+            \ is only on the waitlist."
         won:
           type: integer
           format: int32
+          description: The units won in the ballot.
       required:
       - productId
       - quantity
     EntryView:
       type: object
+      description: A customer's entry in a sale.
       properties:
         acceptsFewer:
           type: boolean
+          description: Whether the customer accepts fewer units; draw entries only.
         drawAt:
           type: string
           format: date-time
+          description: The time from which a retry returns the lottery result.
         excluded:
           type: boolean
+          description: True if staff excluded the entry from a ballot; otherwise absent.
         exclusionReason:
           type: string
+          description: The reason given by staff; deleted when the ballot ends.
         items:
           type: array
+          description: "The entry's wines, in sale item order."
           items:
             $ref: "#/components/schemas/EntryItem"
         lotReceipt:
           type: string
+          description: The signed proof of entry in the draw.
         number:
           type: integer
           format: int64
+          description: "The admission sequence number, starting at 1."
         orderId:
           type: string
           format: uuid
+          description: "The order ID, once admitted."
         outcome:
           type: string
+          description: "The entry status. `ADMITTED`: an order was placed. `WAITING`:\
+            \ on the waitlist. `QUEUED`: in the waiting room. `IN_LOTTERY`: awaiting\
+            \ the draw."
           enum:
           - ADMITTED
           - WAITING
@@ -17632,30 +19093,41 @@ components:
         position:
           type: integer
           format: int64
+          description: The position on the waitlist or in the waiting room.
         receipt:
           type: string
+          description: The signed proof of the admission and its number.
         retryAfter:
           type: integer
           format: int64
+          description: "The delay before retrying, in seconds."
         ticket:
           type: string
+          description: "The waiting room ticket, to send in the `Queue-Ticket` header\
+            \ when retrying."
       required:
       - outcome
     EventChange:
       type: object
+      description: A partial update of a sale. Omitted fields are unchanged.
       properties:
         arrivalsPerSecond:
           type:
           - integer
           - "null"
           format: int32
+          description: "The waiting room's admission rate, in customers per second;\
+            \ null resets it to the default."
         ballot:
           $ref: "#/components/schemas/BallotForm"
+          description: "The ballot's schedule and rules, replaced as a whole."
         endsAt:
           type: string
           format: date-time
+          description: When the sale ends.
         items:
           type: array
+          description: "The wines on offer, replacing all existing items."
           items:
             $ref: "#/components/schemas/NewEventItem"
           maxItems: 12
@@ -17665,13 +19137,17 @@ components:
           type:
           - string
           - "null"
+          description: The message in an allocation's future offers; null removes
+            it.
         minimumBottles:
           type:
           - integer
           - "null"
           format: int32
+          description: "The minimum order size, in bottles; null removes the minimum."
         name:
           type: string
+          description: The sale name.
           maxLength: 200
           minLength: 0
           pattern: "^(?:\\P{Cc}*[^\\s\\p{Cc}]\\P{Cc}*)$"
@@ -17680,9 +19156,12 @@ components:
           - string
           - "null"
           format: duration
+          description: "The payment window for waitlist and allocation request orders,\
+            \ as an ISO 8601 duration; null resets it to the shop's default."
         perCustomer:
           type: integer
           format: int32
+          description: "The purchase limit per customer, in units."
           maximum: 999
           minimum: 1
         price:
@@ -17690,62 +19169,85 @@ components:
           - integer
           - "null"
           format: int64
+          description: "The unit price, in minor units of the shop's currency; null\
+            \ resets it to the list price."
         productId:
           type: string
           format: uuid
+          description: The product ID.
         quantity:
           type: integer
           format: int32
+          description: The number of units (bottles or cases) in the sale.
           maximum: 1000000
           minimum: 1
         safeguards:
+          description: "The bot protection settings, replaced as a whole; null removes\
+            \ them."
           oneOf:
           - $ref: "#/components/schemas/Safeguards"
           - type: "null"
         startsAt:
           type: string
           format: date-time
+          description: When the sale is scheduled to start.
         tiers:
           type:
           - array
           - "null"
+          description: The access tiers; null opens the sale to all customers at once.
           items:
             $ref: "#/components/schemas/Tier"
           x-nullable: true
         waitingLine:
           type: boolean
+          description: Whether customers can join a waitlist once the release sells
+            out.
         waysToPay:
           type:
           - array
           - "null"
+          description: The accepted payment methods; null resets them to the shop's
+            methods.
           items:
             $ref: "#/components/schemas/WayForm"
           x-nullable: true
     EventItem:
       type: object
+      description: One wine in a sale.
       properties:
         calledOff:
           type: string
+          description: The merchant's cancellation message; present only after cancellation.
         missing:
           type: integer
           format: int32
+          description: The additional units needed before the sale can open.
         perCustomer:
           type: integer
           format: int32
+          description: "The purchase limit per customer, in units."
         price:
           type: integer
           format: int64
+          description: "The unit price, in minor units of the shop's currency, once\
+            \ known."
         productId:
           type: string
           format: uuid
+          description: The product ID.
         quantity:
           type: integer
           format: int32
+          description: The number of units (bottles or cases) in the sale.
         remaining:
           type: integer
           format: int64
+          description: "The units available to a new customer, excluding those reserved\
+            \ for later tiers."
         status:
           type: string
+          description: The sale status of this wine.
           enum:
           - SCHEDULED
           - OPEN
@@ -17754,14 +19256,19 @@ components:
           - CLOSED
         tiers:
           type: array
+          description: "The access tiers, in opening order. Without tiers, the sale\
+            \ opens to all customers at once."
           items:
             $ref: "#/components/schemas/Tier"
         unpaid:
           type: integer
           format: int64
+          description: The reserved units that are released unless paid for; present
+            only while the sale is open.
         waiting:
           type: integer
           format: int64
+          description: The number of customers on the waitlist.
       required:
       - perCustomer
       - productId
@@ -17771,82 +19278,119 @@ components:
       - waiting
     EventStory:
       type: object
+      description: The merchant's description of a sale.
       properties:
         picture:
           type: string
+          description: "The file name of an uploaded image, served under `/api/shop/pictures/`."
         text:
           $ref: "#/components/schemas/LocalizedText"
+          description: "The description as plain text, with line breaks preserved."
     EventView:
       type: object
+      description: A sale. Top-level wine fields describe the first item.
       properties:
         arrivalsPerSecond:
           type: integer
           format: int32
+          description: "The waiting room's admission rate, in customers per second;\
+            \ defaults to 2,000."
         available:
           type: integer
           format: int32
+          description: The units in stock for the sale; present only if stock is insufficient.
         ballot:
           $ref: "#/components/schemas/BallotView"
+          description: The rules and progress; ballots only.
         calledOff:
           type: string
+          description: The merchant's cancellation message; present only after cancellation.
         endsAt:
           type: string
           format: date-time
+          description: When the sale ends.
         id:
           type: string
           format: uuid
+          description: The sale ID.
         items:
           type: array
+          description: The wines on offer.
           items:
             $ref: "#/components/schemas/EventItem"
         kind:
           type: string
+          description: The sale type; absent for a release.
           enum:
           - RELEASE
           - ALLOCATION
           - BALLOT
         lotteryHash:
           type: string
+          description: The hash of the secret that orders lottery entries before an
+            opening.
         minimumBottles:
           type: integer
           format: int32
+          description: "The minimum order size across the sale's wines, in bottles;\
+            \ 0 for no minimum."
         missing:
           type: integer
           format: int32
+          description: The additional units needed before the sale can open.
         name:
           type: string
+          description: The sale name.
         now:
           type: string
           format: date-time
+          description: "The server time, for countdowns that must not depend on the\
+            \ client's clock."
         paymentWindow:
           type: string
           format: duration
+          description: "The payment window for waitlist and allocation request orders,\
+            \ as an ISO 8601 duration; absent for the shop's default, which a release\
+            \ or ballot adopts when it opens."
         perCustomer:
           type: integer
           format: int32
+          description: "The purchase limit per customer, counting paid and unpaid\
+            \ units."
         price:
           type:
           - integer
           - "null"
           format: int64
+          description: "The unit price, in minor units of the shop's currency; null\
+            \ if the list price applies and is not yet known."
         productId:
           type: string
           format: uuid
+          description: The product ID.
         quantity:
           type: integer
           format: int32
+          description: The number of units (bottles or cases) in the sale.
         reason:
           type: string
+          description: Why the sale has not opened (`NOT_ENOUGH_STOCK`) or is paused
+            (`OPERATOR` or `DRIFT`).
         remaining:
           type: integer
           format: int64
+          description: "The units available to a new customer, excluding those reserved\
+            \ for later tiers."
         safeguards:
           $ref: "#/components/schemas/Safeguards"
+          description: The protection against bots and duplicate accounts.
         startsAt:
           type: string
           format: date-time
+          description: When the sale is scheduled to start.
         status:
           type: string
+          description: The sale status.
           enum:
           - SCHEDULED
           - OPEN
@@ -17855,18 +19399,27 @@ components:
           - CLOSED
         tiers:
           type: array
+          description: "The access tiers, in opening order. Without tiers, the sale\
+            \ opens to all customers at once."
           items:
             $ref: "#/components/schemas/Tier"
         unpaid:
           type: integer
           format: int64
+          description: The reserved units that are released unless paid for; present
+            only while the sale is open.
         waiting:
           type: integer
           format: int64
+          description: The number of customers on the waitlist.
         waitingLine:
           type: boolean
+          description: Whether customers can join a waitlist once the release sells
+            out.
         waysToPay:
           type: array
+          description: The accepted payment methods; defaults to all of the shop's
+            methods.
           items:
             $ref: "#/components/schemas/OfferedWay"
       required:
@@ -17885,35 +19438,44 @@ components:
       - waitingLine
     ExampleRow:
       type: object
+      description: A sample row of an import preview.
       properties:
         changes:
           type: array
+          description: The changed fields; empty for a new product.
           items:
             $ref: "#/components/schemas/ChangedCell"
         row:
           type: integer
           format: int32
+          description: "The spreadsheet row number, starting at 1."
         wine:
           type: object
           additionalProperties:
             type: string
+          description: "The main field values after the import, in the export format."
       required:
       - changes
       - row
       - wine
     FailedPhoto:
       type: object
+      description: A photo that could not be imported.
       properties:
         address:
           type: string
+          description: The photo URL from the file.
         httpStatus:
           type: integer
           format: int32
+          description: The host's HTTP status; present for `REFUSED`.
         productId:
           type: string
           format: uuid
+          description: The product ID.
         reason:
           type: string
+          description: Why the download failed.
           enum:
           - NOT_AN_ADDRESS
           - ADDRESS_NOT_ALLOWED
@@ -17926,6 +19488,7 @@ components:
           - INTERRUPTED
         title:
           type: string
+          description: The product title.
       required:
       - address
       - productId
@@ -17933,54 +19496,69 @@ components:
       - title
     FileColumn:
       type: object
+      description: A column of an uploaded file.
       properties:
         examples:
           type: array
+          description: The first distinct values.
           items:
             type: string
         number:
           type: integer
           format: int32
+          description: "The column number, starting at 1."
         title:
           type: string
+          description: The column header; empty if there is none.
       required:
       - examples
       - number
       - title
     FileField:
       type: object
+      description: An importable field and its column.
       properties:
         column:
           type: integer
           format: int32
+          description: "The column number, starting at 1; absent if unmapped."
         name:
           type: string
+          description: The field name.
         required:
           type: boolean
+          description: Whether the field must be mapped.
       required:
       - name
       - required
     FilePreview:
       type: object
+      description: A preview of a file's column mapping.
       properties:
         columns:
           type: array
+          description: The file's columns.
           items:
             $ref: "#/components/schemas/FileColumn"
         fields:
           type: array
+          description: The importable fields.
           items:
             $ref: "#/components/schemas/FileField"
         remembered:
           type: boolean
+          description: Whether the mapping was reused from an earlier file.
         rows:
           type: integer
           format: int32
+          description: The number of non-empty rows below the header.
         titleRow:
           type: integer
           format: int32
+          description: "The header row number, starting at 1; 0 if the file has none."
         topRows:
           type: array
+          description: "The first rows, from which the header row can be chosen."
           items:
             $ref: "#/components/schemas/FileRow"
       required:
@@ -17992,49 +19570,65 @@ components:
       - topRows
     FileRow:
       type: object
+      description: A row of an uploaded file.
       properties:
         number:
           type: integer
           format: int32
+          description: "The row number, starting at 1."
         text:
           type: string
+          description: An excerpt of the row's cells.
       required:
       - number
       - text
     Finding:
       type: object
+      description: A rule violation found by the consistency audit.
       properties:
         acknowledgement:
           $ref: "#/components/schemas/Acknowledgement"
+          description: "The operator's acknowledgement, if any."
         detail:
           type: string
+          description: The details from the latest audit.
         foundAt:
           type: string
           format: date-time
+          description: When the violation was first detected.
         holdsOrder:
           type: boolean
+          description: Whether the finding keeps its order on hold.
         id:
           type: string
           format: uuid
+          description: The finding ID.
         repair:
           $ref: "#/components/schemas/RepairRun"
+          description: "The most recent repair, if any."
         resolvedAt:
           type: string
           format: date-time
+          description: When an audit no longer detected the violation.
         rule:
           type: string
+          description: The rule's title in English.
         ruleId:
           type: string
+          description: The ID of the violated rule.
         status:
           type: string
+          description: The finding status.
           enum:
           - OPEN
           - ACKNOWLEDGED
           - RESOLVED
         subject:
           type: string
+          description: The ID of the affected resource.
         subjectKind:
           type: string
+          description: The type of resource that `subject` identifies.
           enum:
           - ORDER
           - WINE
@@ -18047,6 +19641,8 @@ components:
           - SERVICE
         title:
           $ref: "#/components/schemas/LocalizedText"
+          description: The rule's title in each language. The wording may change between
+            versions.
       required:
       - detail
       - foundAt
@@ -18060,69 +19656,90 @@ components:
       - title
     Findings:
       type: object
+      description: The result of the latest consistency audit.
       properties:
         checks:
           type: array
+          description: The result of each rule.
           items:
             $ref: "#/components/schemas/Check"
         percentDone:
           type: integer
           format: int32
+          description: "The progress of the next audit, in percent; absent unless\
+            \ a background audit is queued or running."
         ranAt:
           type: string
           format: date-time
+          description: When the audit ran; absent if none has run.
       required:
       - checks
     Forgotten:
       type: object
+      description: A request for a password reset link.
       properties:
         email:
           type: string
           format: email
+          description: The email address.
           maxLength: 254
       required:
       - email
     FoundAddress:
       type: object
+      description: An address search result.
       properties:
         landLot:
           type: string
+          description: The land-lot form of the address.
         latin:
           type: string
+          description: The address in Latin script.
         line1:
           type: string
+          description: The street address in the format that local carriers use.
         postalCode:
           type: string
+          description: The postal code.
       required:
       - line1
       - postalCode
     FoundAddresses:
       type: object
+      description: The results of an address search.
       properties:
         addresses:
           type: array
+          description: "The matching addresses, at most 10."
           items:
             $ref: "#/components/schemas/FoundAddress"
         total:
           type: integer
           format: int32
+          description: "The total number of matches, which can exceed the number returned."
       required:
       - addresses
       - total
     FoundCustomer:
       type: object
+      description: A customer found by delivery details.
       properties:
         email:
           type: string
+          description: The customer's email address.
         id:
           type: string
           format: uuid
+          description: The customer ID.
         name:
           type: string
+          description: The customer's name.
         phone:
           type: string
+          description: The phone number of the most recent matching delivery.
         recipient:
           type: string
+          description: The recipient of the most recent matching delivery.
       required:
       - email
       - id
@@ -18131,61 +19748,79 @@ components:
       - recipient
     FoundProducts:
       type: object
+      description: One page of product search results.
       properties:
         content:
           type: array
+          description: The products on this page.
           items:
             $ref: "#/components/schemas/Product"
         match:
           type: string
+          description: "How the query matched: exactly, with typos (`NEAR`) or on\
+            \ only some words (`PARTIAL`); absent without search words."
           enum:
           - EXACT
           - NEAR
           - PARTIAL
         page:
           $ref: "#/components/schemas/Page"
+          description: The pagination details.
       required:
       - content
       - page
     FromOrder:
       type: object
+      description: The units taken from an order.
       properties:
         orderId:
           type: string
           format: uuid
+          description: The order ID.
         quantity:
           type: integer
           format: int32
+          description: The number of units taken.
       required:
       - orderId
       - quantity
     FromSale:
       type: object
+      description: The units taken from a release or allocation.
       properties:
         eventId:
           type: string
           format: uuid
+          description: The sale ID.
         promised:
           type: boolean
+          description: Whether the units were assigned to customers on an allocation
+            list.
         quantity:
           type: integer
           format: int32
+          description: The number of units taken.
       required:
       - eventId
       - promised
       - quantity
     Fulfilment:
       type: object
+      description: An order's pick-up or delivery details.
       properties:
         address:
           $ref: "#/components/schemas/Address"
+          description: The order's copy of the delivery address; delivery only.
         note:
           type: string
+          description: The delivery instructions for the courier.
         storeId:
           type: string
           format: uuid
+          description: The store ID; pick-up only.
         type:
           type: string
+          description: The fulfilment method.
           enum:
           - PICKUP
           - DELIVERY
@@ -18193,9 +19828,11 @@ components:
       - type
     GroupChange:
       type: object
+      description: A group membership update.
       properties:
         add:
           type: array
+          description: The IDs of the customers to add.
           items:
             type: string
             format: uuid
@@ -18204,6 +19841,7 @@ components:
           x-nullable: true
         remove:
           type: array
+          description: The IDs of the customers to remove.
           items:
             type: string
             format: uuid
@@ -18212,81 +19850,104 @@ components:
           x-nullable: true
     GroupInvitations:
       type: object
+      description: "The result of inviting a group's unclaimed, unblocked accounts."
       properties:
         invited:
           type: integer
           format: int32
+          description: The number of accounts invited.
         invitedBefore:
           type: integer
           format: int32
+          description: The number skipped because an earlier invitation is still valid.
         refusing:
           type: integer
           format: int32
+          description: The number skipped because they opted out of marketing.
       required:
       - invited
       - invitedBefore
       - refusing
     GroupMember:
       type: object
+      description: A member of a customer group.
       properties:
         email:
           type: string
+          description: The email address.
         id:
           type: string
           format: uuid
+          description: The customer ID.
         name:
           type: string
+          description: The customer's name.
       required:
       - email
       - id
       - name
     GroupName:
       type: object
+      description: A request to create or rename a customer group.
       properties:
         name:
           type: string
+          description: "The group name, which must be unique ignoring case."
           maxLength: 60
           minLength: 0
       required:
       - name
     HandOver:
       type: object
+      description: A request to complete a pick-up.
       properties:
         code:
           type: string
+          description: The pick-up code presented by the customer.
           maxLength: 20
           minLength: 1
           pattern: ^\s*\S
         identityChecked:
           type: boolean
+          description: Whether staff checked the customer's identity document; must
+            be true.
         payment:
           $ref: "#/components/schemas/CounterPayment"
+          description: "The payment taken, for an order paid at pick-up."
       required:
       - code
       - identityChecked
     Holder:
       type: object
+      description: "A customer with reserved, unpaid units in a release."
       properties:
         customerId:
           type: string
           format: uuid
+          description: The customer ID.
         number:
           type: integer
           format: int64
+          description: "The admission sequence number, starting at 1."
         orderId:
           type: string
           format: uuid
+          description: The order ID.
         orderStatus:
           type: string
+          description: The current order status.
         paymentDueAt:
           type: string
           format: date-time
+          description: The payment deadline; absent while the order is pending.
         quantity:
           type: integer
           format: int32
+          description: The number of units reserved.
         since:
           type: string
           format: date-time
+          description: When the customer was admitted.
       required:
       - customerId
       - number
@@ -18296,38 +19957,47 @@ components:
       - since
     Identification:
       type: object
+      description: A request to complete age verification.
       properties:
         token:
           type: string
           format: password
+          description: The token from the identity verification provider.
       required:
       - token
     IdentificationWindow:
       type: object
+      description: The configuration of the identity verification window.
       properties:
         parameters:
           type: object
           additionalProperties:
             type: string
+          description: The parameters for the provider's script; empty for the simulator.
       required:
       - parameters
     ImportDraft:
       type: object
+      description: An imported row with missing fields.
       properties:
         id:
           type: string
           format: uuid
+          description: "The draft ID, which becomes the product ID."
         remarks:
           type: array
+          description: The row's errors and warnings.
           items:
             $ref: "#/components/schemas/ImportRemark"
         row:
           type: integer
           format: int32
+          description: "The spreadsheet row number, starting at 1."
         wine:
           type: object
           additionalProperties:
             type: string
+          description: "The main field values, in the export format."
       required:
       - id
       - remarks
@@ -18335,52 +20005,70 @@ components:
       - wine
     ImportDrafts:
       type: object
+      description: The incomplete import drafts.
       properties:
         drafts:
           type: array
+          description: "The first 10,000 drafts."
           items:
             $ref: "#/components/schemas/ImportDraft"
         total:
           type: integer
           format: int32
+          description: The total number of drafts.
       required:
       - drafts
       - total
     ImportJob:
       type: object
+      description: "A background product import. Each row is counted in one of `waiting`,\
+        \ `created`, `changed`, `unchanged`, `leftOut` and `incomplete`."
       properties:
         changed:
           type: integer
           format: int32
+          description: The number of products updated.
         created:
           type: integer
           format: int32
+          description: The number of products created.
         drafts:
           type: integer
           format: int32
+          description: The number of new products still held as drafts.
         endedAt:
           type: string
           format: date-time
+          description: "When the job ended; absent while it is importing, publishing\
+            \ or undoing."
         id:
           type: string
           format: uuid
+          description: The import job ID.
         incomplete:
           type: integer
           format: int32
+          description: "The number of rows with missing fields, not yet completed\
+            \ or discarded."
         kept:
           type: integer
           format: int32
+          description: The number of products that could not be reverted.
         leftOut:
           type: integer
           format: int32
+          description: The number of rows skipped.
         photos:
           type: integer
           format: int32
+          description: The number of photo URLs queued; downloads continue after `endedAt`.
         startedAt:
           type: string
           format: date-time
+          description: When the job started.
         status:
           type: string
+          description: The job status.
           enum:
           - RUNNING
           - DONE
@@ -18391,12 +20079,16 @@ components:
         unchanged:
           type: integer
           format: int32
+          description: The number of rows that changed nothing.
         undone:
           type: integer
           format: int32
+          description: The number of products deleted or restored by an undo.
         waiting:
           type: integer
           format: int32
+          description: "The number of rows not yet processed, including those left\
+            \ by a cancellation."
       required:
       - changed
       - created
@@ -18413,40 +20105,53 @@ components:
       - waiting
     ImportPreview:
       type: object
+      description: The result of a dry run of a product import.
       properties:
         changed:
           type: integer
           format: int32
+          description: The number of products that would be updated.
         created:
           type: integer
           format: int32
+          description: The number of products that would be created.
         examples:
           type: array
+          description: "The first rows that create a product, and the first that update\
+            \ one."
           items:
             $ref: "#/components/schemas/ExampleRow"
         incomplete:
           type: integer
           format: int32
+          description: The number of rows with missing fields that would be kept as
+            drafts.
         leftOut:
           type: integer
           format: int32
+          description: The number of rows that would be skipped.
         readings:
           type: array
+          description: How each column is parsed.
           items:
             $ref: "#/components/schemas/ColumnReading"
         remarked:
           type: array
+          description: All rows with errors or warnings.
           items:
             $ref: "#/components/schemas/RemarkedRow"
         unchanged:
           type: integer
           format: int32
+          description: The number of rows that would change nothing.
         withPhotos:
           type: integer
           format: int32
+          description: The number of products with photo URLs in the file.
         withoutSize:
           type: integer
           format: int32
+          description: The number of new products that default to 750 ml.
       required:
       - changed
       - created
@@ -18460,9 +20165,11 @@ components:
       - withoutSize
     ImportRemark:
       type: object
+      description: An error or warning about one cell of a product import.
       properties:
         code:
           type: string
+          description: The error or warning code.
           enum:
           - MISSING
           - INVALID
@@ -18488,12 +20195,16 @@ components:
           - EXTRA_CELLS
         fault:
           type: boolean
+          description: "True for an error, false for a warning."
         field:
           type: string
+          description: The column name in the export format.
         message:
           type: string
+          description: An English explanation of what is allowed or what was done.
         value:
           type: string
+          description: "The original cell value, unless the code specifies otherwise."
       required:
       - code
       - fault
@@ -18502,26 +20213,33 @@ components:
       - value
     Imported:
       type: object
+      description: The result of a synchronous product import.
       properties:
         changed:
           type: integer
           format: int32
+          description: The number of products updated.
         columnsLeftOut:
           type: array
+          description: The headers of the ignored columns.
           items:
             type: string
         created:
           type: integer
           format: int32
+          description: The number of products created.
         rows:
           type: array
+          description: The rows that create or update a product.
           items:
             $ref: "#/components/schemas/ImportedRow"
         unchanged:
           type: integer
           format: int32
+          description: The number of rows that changed nothing.
         warnings:
           type: array
+          description: The imported or ignored cells that need review.
           items:
             $ref: "#/components/schemas/InvalidCell"
       required:
@@ -18533,23 +20251,30 @@ components:
       - warnings
     ImportedCustomers:
       type: object
+      description: The result of a customer import.
       properties:
         added:
           type: integer
           format: int32
+          description: The number of accounts created.
         consents:
           type: integer
           format: int32
+          description: The number of marketing consents imported.
         remarks:
           type: array
+          description: "The errors and warnings, grouped by code."
           items:
             $ref: "#/components/schemas/CustomerRemark"
         unchanged:
           type: integer
           format: int32
+          description: The number of accounts left unchanged.
         updated:
           type: integer
           format: int32
+          description: "The number of existing accounts that received a group, note,\
+            \ name or marketing preference."
       required:
       - added
       - consents
@@ -18558,14 +20283,18 @@ components:
       - updated
     ImportedParcel:
       type: object
+      description: The result for one row of a tracking number import.
       properties:
         order:
           type: string
+          description: The order reference as it appears in the file.
         orderId:
           type: string
           format: uuid
+          description: The matched order's ID.
         orderStatus:
           type: string
+          description: The current order status.
           enum:
           - PENDING
           - RESERVED
@@ -18581,6 +20310,8 @@ components:
           - CANCELLED
         result:
           type: string
+          description: "The outcome: `SHIPPED`, `UNCHANGED`, or the reason the row\
+            \ was skipped."
           enum:
           - SHIPPED
           - UNCHANGED
@@ -18604,8 +20335,10 @@ components:
         row:
           type: integer
           format: int32
+          description: The row number.
         trackingNumber:
           type: string
+          description: The row's tracking number.
       required:
       - order
       - result
@@ -18613,23 +20346,31 @@ components:
       - trackingNumber
     ImportedPhotos:
       type: object
+      description: The progress of an import's photo downloads. Each URL is counted
+        once.
       properties:
         failed:
           type: integer
           format: int32
+          description: The number of failed downloads.
         failures:
           type: array
+          description: "The first 1,000 failed downloads."
           items:
             $ref: "#/components/schemas/FailedPhoto"
         skipped:
           type: integer
           format: int32
+          description: The number of photos skipped because staff have uploaded one
+            for the product.
         stored:
           type: integer
           format: int32
+          description: The number of photos saved.
         waiting:
           type: integer
           format: int32
+          description: The number of photos awaiting download or retry.
       required:
       - failed
       - failures
@@ -18638,69 +20379,88 @@ components:
       - waiting
     ImportedRow:
       type: object
+      description: A row that creates or updates a product.
       properties:
         changes:
           type: array
+          description: The changed fields; absent for a new product.
           items:
             $ref: "#/components/schemas/ChangedCell"
         id:
           type: string
           format: uuid
+          description: The product ID; absent for a new product in a dry run.
         name:
           type: string
+          description: The wine name.
         producer:
           type: string
+          description: The producer name.
         row:
           type: integer
           format: int32
+          description: "The spreadsheet row number, starting at 1."
         vintage:
           type: integer
           format: int32
+          description: The vintage year.
       required:
       - name
       - producer
       - row
     ImportedShipments:
       type: object
+      description: The result of a tracking number import.
       properties:
         columnsLeftOut:
           type: array
+          description: The headings of the ignored columns.
           items:
             type: string
         rows:
           type: array
+          description: The result for each row.
           items:
             $ref: "#/components/schemas/ImportedParcel"
         shipped:
           type: integer
           format: int64
+          description: The number of orders shipped; each customer is notified by
+            email.
       required:
       - columnsLeftOut
       - rows
       - shipped
     InvalidCell:
       type: object
+      description: A problem with one cell of an imported file.
       properties:
         field:
           type: string
+          description: The column name.
         message:
           type: string
+          description: The problem description.
         row:
           type: integer
           format: int32
+          description: "The spreadsheet row number, starting at 1."
       required:
       - field
       - message
       - row
     Invitation:
       type: object
+      description: A staff invitation or role change.
       properties:
         email:
           type: string
           format: email
+          description: The email address.
           maxLength: 254
         role:
           type: string
+          description: The role to grant.
           enum:
           - CUSTOMER
           - CELLAR
@@ -18712,18 +20472,23 @@ components:
       - role
     InvoiceFailure:
       type: object
+      description: An order whose invoice or credit note could not be issued.
       properties:
         attempts:
           type: integer
           format: int32
+          description: The number of failed attempts.
         error:
           type: string
+          description: "The last error message, in English."
         nextAttemptAt:
           type: string
           format: date-time
+          description: When the next retry is due.
         orderId:
           type: string
           format: uuid
+          description: The order ID.
       required:
       - attempts
       - error
@@ -18731,20 +20496,28 @@ components:
       - orderId
     InvoiceStatus:
       type: object
+      description: "The invoicing status, with any problems that need attention."
       properties:
         dataLoss:
           $ref: "#/components/schemas/LostInvoices"
+          description: "The period affected by a data loss in the last seven days,\
+            \ if any."
         enabled:
           type: boolean
+          description: Whether invoicing is enabled.
         failing:
           type: integer
           format: int64
+          description: The number of orders with a document that could not be issued.
         failures:
           type: array
+          description: The details of up to 100 failing orders.
           items:
             $ref: "#/components/schemas/InvoiceFailure"
         withMissingLetters:
           type: array
+          description: The documents from the last seven days with characters missing
+            from the PDF font.
           items:
             $ref: "#/components/schemas/InvoiceView"
       required:
@@ -18754,39 +20527,53 @@ components:
       - withMissingLetters
     InvoiceView:
       type: object
+      description: An invoice or credit note. Amounts are positive in both.
       properties:
         buyer:
           type: string
+          description: The company or person billed; absent after erasure.
         corrects:
           type: string
+          description: The number of the invoice that this document corrects or replaces.
         customerId:
           type: string
           format: uuid
+          description: The customer ID.
         date:
           type: string
           format: date
+          description: "The issue date, in the shop's time zone."
         erased:
           type: boolean
+          description: Whether the content and PDF were erased. This happens after
+            the retention period if the customer deleted their account.
         id:
           type: string
           format: uuid
+          description: The document ID.
         issuedAt:
           type: string
           format: date-time
+          description: When the document was issued.
         kind:
           type: string
+          description: The document type.
           enum:
           - INVOICE
           - CREDIT_NOTE
         missingLetters:
           type: string
+          description: "The characters missing from the PDF font, which print as boxes."
         number:
           type: string
+          description: The document number.
         orderId:
           type: string
           format: uuid
+          description: The order ID.
         reason:
           type: string
+          description: Why the document was issued.
           enum:
           - PAYMENT
           - REFUND
@@ -18796,12 +20583,15 @@ components:
           - BUYER_CHANGE
         test:
           type: boolean
+          description: Whether the document is for a test payment.
         total:
           type: integer
           format: int64
+          description: "The total including VAT, in minor units of the shop's currency."
         vat:
           type: integer
           format: int64
+          description: "The VAT amount, in minor units of the shop's currency."
       required:
       - customerId
       - date
@@ -18817,14 +20607,18 @@ components:
       - vat
     InvoiceWebhook:
       type: object
+      description: The request body of a webhook.
       properties:
         data:
           $ref: "#/components/schemas/AboutInvoice"
+          description: The event payload.
         timestamp:
           type: string
           format: date-time
+          description: When the event occurred.
         type:
           type: string
+          description: The event type.
           enum:
           - invoice.issued
       required:
@@ -18833,80 +20627,107 @@ components:
       - type
     Invoicing:
       type: object
+      description: The invoice settings.
       properties:
         closingText:
           $ref: "#/components/schemas/LocalizedText"
+          description: The footer text of each document.
         enabled:
           type: boolean
+          description: Whether the shop issues invoices.
         periods:
           type: array
+          description: "The periods in which invoicing was enabled, oldest first;\
+            \ recorded automatically."
           items:
             $ref: "#/components/schemas/InvoicingPeriod"
         prefix:
           type: string
+          description: The text before the year in each invoice number.
         retentionYears:
           type: integer
           format: int32
+          description: "How long a deleted account's documents are retained, in years\
+            \ from the end of the year of issue."
         vatNumber:
           type: string
+          description: The seller's VAT number; invoices require this or the business
+            registration number.
       required:
       - enabled
       - periods
       - retentionYears
     InvoicingForm:
       type: object
+      description: The invoicing settings to save.
       properties:
         closingText:
           $ref: "#/components/schemas/ShortText"
+          description: The text printed at the end of each invoice.
         enabled:
           type: boolean
+          description: Whether the shop issues invoices.
         prefix:
           type: string
+          description: The text before the year in each invoice number.
           maxLength: 10
           minLength: 0
         retentionYears:
           type: integer
           format: int32
+          description: "How long a deleted account's documents are retained, in years\
+            \ from the end of the year of issue."
           maximum: 30
           minimum: 5
         vatNumber:
           type: string
+          description: The seller's VAT number; invoices require this or the business
+            registration number.
           maxLength: 30
           minLength: 0
       required:
       - enabled
     InvoicingPeriod:
       type: object
+      description: A period in which invoicing was enabled.
       properties:
         from:
           type: string
           format: date-time
+          description: The start of the period.
         until:
           type: string
           format: date-time
+          description: The end of the period; absent while invoicing is enabled.
       required:
       - from
     IssueCoupons:
       type: object
+      description: A request to add coupons to a campaign.
       properties:
         quantity:
           type: integer
           format: int32
+          description: The number of coupons to add.
           maximum: 1000000
           minimum: 1
       required:
       - quantity
     ItemProgress:
       type: object
+      description: The current state of one item in a sale.
       properties:
         productId:
           type: string
           format: uuid
+          description: The product ID.
         quantity:
           type: integer
           format: int32
+          description: The number of units offered.
         stage:
           type: string
+          description: The item's stage.
           enum:
           - SCHEDULED
           - OPEN
@@ -18919,29 +20740,36 @@ components:
       - stage
     ItemTier:
       type: object
+      description: One wine's limits in an access tier.
       properties:
         perCustomer:
           type: integer
           format: int32
+          description: "The purchase limit per customer, in units."
           maximum: 999
           minimum: 1
         quantity:
           type: integer
           format: int32
+          description: The units on sale until the next tier opens.
           maximum: 1000000
           minimum: 1
     KeptWine:
       type: object
+      description: A product whose import could not be fully undone.
       properties:
         fields:
           type: array
+          description: The fields that were not restored; empty for a new product.
           items:
             type: string
         id:
           type: string
           format: uuid
+          description: The product ID.
         reason:
           type: string
+          description: Why the product was kept.
           enum:
           - ORDERED
           - IN_SALE
@@ -18951,6 +20779,7 @@ components:
           - SKU_TAKEN
         title:
           type: string
+          description: The product title.
       required:
       - fields
       - id
@@ -18958,9 +20787,11 @@ components:
       - title
     LanguagesForm:
       type: object
+      description: The language settings to save.
       properties:
         offered:
           type: array
+          description: "The languages to offer, default language first."
           items:
             type: string
             enum:
@@ -18973,17 +20804,21 @@ components:
       - offered
     LatePayment:
       type: object
+      description: An offline payment received after the order expired.
       properties:
         amount:
           type: integer
           format: int64
+          description: "The amount received, in minor units of the shop's currency."
           exclusiveMinimum: 0
           maximum: 1000000000000
         id:
           type: string
           format: uuid
+          description: "A client-generated entry ID, which makes the request idempotent."
         means:
           type: string
+          description: How the money was paid.
           enum:
           - CASH
           - CARD
@@ -18994,27 +20829,36 @@ components:
       - means
     LatestBillingAddress:
       type: object
+      description: The caller's most recent billing address.
       properties:
         address:
           $ref: "#/components/schemas/BillingAddress"
+          description: The billing address; absent if the caller has never set one.
     Leave:
       type: object
+      description: A request to delete the current user's account.
       properties:
         password:
           type: string
           format: password
+          description: The current password.
           maxLength: 128
           minLength: 1
       required:
       - password
     Leftover:
       type: object
+      description: The destination of an allocation's unclaimed units.
       properties:
         releaseId:
           type: string
           format: uuid
+          description: "The ID of the target release, which must sell the same product;\
+            \ `RELEASE` only."
         to:
           type: string
+          description: "The destination: `SALE` for general sale, `RELEASE` for a\
+            \ release, or `STAFF` to keep the units reserved for staff to grant."
           enum:
           - SALE
           - RELEASE
@@ -19023,34 +20867,44 @@ components:
       - to
     LegalText:
       type: object
+      description: The terms of sale or privacy policy. Published versions are immutable.
       properties:
         earlierVersions:
           type: array
+          description: "The versions previously published in the console, newest first."
           items:
             type: string
         text:
           $ref: "#/components/schemas/Translations"
+          description: The text in each language.
         version:
           type: string
+          description: "The publication date and a sequence number, such as `2026-12-20.1`.\
+            \ On the day of a data loss, the time is appended: `2026-12-20.1-143005`."
       required:
       - earlierVersions
       - text
       - version
     LegalTextForm:
       type: object
+      description: "A legal text, by language. Blank lines separate paragraphs, and\
+        \ a line starting with `# ` is a heading."
       properties:
         en:
           type: string
+          description: The English text.
           maxLength: 60000
           minLength: 1
           pattern: ^\s*\S
         fr:
           type: string
+          description: The French text.
           maxLength: 40000
           minLength: 1
           pattern: ^\s*\S
         ko:
           type: string
+          description: The Korean text.
           maxLength: 40000
           minLength: 1
           pattern: ^\s*\S
@@ -19059,13 +20913,17 @@ components:
       - ko
     LegalTextView:
       type: object
+      description: A version of the terms of sale or privacy policy.
       properties:
         text:
           $ref: "#/components/schemas/Translations"
+          description: The text in each language.
         version:
           type: string
+          description: The version of this text.
         versions:
           type: array
+          description: "All versions, newest first."
           items:
             type: string
       required:
@@ -19074,16 +20932,22 @@ components:
       - versions
     LegalTexts:
       type: object
+      description: "The current legal texts. For a text never published in the console,\
+        \ the shop serves the file in `winemall.shop.texts` or a template."
       properties:
         privacy:
           $ref: "#/components/schemas/LegalText"
+          description: The privacy policy; absent if never published.
         terms:
           $ref: "#/components/schemas/LegalText"
+          description: The terms of sale; absent if never published.
     Lift:
       type: object
+      description: A request to lift a suppression.
       properties:
         reason:
           type: string
+          description: Why the suppression is lifted.
           maxLength: 500
           minLength: 1
           pattern: ^\s*\S
@@ -19091,25 +20955,35 @@ components:
       - reason
     LimitsForm:
       type: object
+      description: The limits on unpaid orders and backorders to save.
       properties:
         bottlesMax:
           type: integer
           format: int32
+          description: The maximum number of bottles across a customer's unpaid orders;
+            0 for no limit.
           maximum: 100000
           minimum: 0
         lapsedOrdersMax:
           type: integer
           format: int32
+          description: The maximum number of orders that may end unpaid within `pause`;
+            0 for no limit.
           maximum: 1000
           minimum: 0
         pause:
           type: string
           format: duration
+          description: "How long a customer who reaches `lapsedOrdersMax` cannot order,\
+            \ as an ISO 8601 duration; counted from the end of the first of those\
+            \ orders."
           x-maximum: PT168H
           x-minimum: PT1M
         reservedUnitsMax:
           type: integer
           format: int32
+          description: The maximum number of units of one product across a customer's
+            backorders.
           maximum: 100000
           minimum: 1
       required:
@@ -19119,52 +20993,71 @@ components:
       - reservedUnitsMax
     Line:
       type: object
+      description: A line item in a new order.
       properties:
         productId:
           type: string
           format: uuid
+          description: The product ID.
         quantity:
           type: integer
           format: int32
+          description: The number of units (bottles or cases).
           maximum: 999
           minimum: 1
         shownPrice:
           type: integer
           format: int64
+          description: "The unit price shown to the customer, in minor units of the\
+            \ shop's currency."
           minimum: 0
       required:
       - productId
       - quantity
     LineView:
       type: object
+      description: An order line item.
       properties:
         amount:
           type: integer
           format: int64
+          description: "The line total before discount, in minor units of the shop's\
+            \ currency."
         discount:
           type: integer
           format: int64
+          description: "The line's share of the order discount, in minor units of\
+            \ the shop's currency."
         name:
           type: string
+          description: The product title in English.
         nameFr:
           type: string
+          description: The product title in French.
         nameKo:
           type: string
+          description: The product title in Korean.
         packSize:
           type: integer
           format: int32
+          description: The number of bottles per unit; absent for single bottles.
         productId:
           type: string
           format: uuid
+          description: The product ID.
         quantity:
           type: integer
           format: int32
+          description: The number of units (bottles or cases).
         shownPrice:
           type: integer
           format: int64
+          description: "The unit price shown to the customer, in minor units of the\
+            \ shop's currency; present only if it was lower than the actual price."
         unitPrice:
           type: integer
           format: int64
+          description: "The unit price, in minor units of the shop's currency."
       required:
       - amount
       - discount
@@ -19173,20 +21066,30 @@ components:
       - unitPrice
     Listed:
       type: object
+      description: A discrepancy found by payment reconciliation.
       properties:
         acknowledged:
           type: boolean
+          description: Whether staff have acknowledged the discrepancy.
         amount:
           type: integer
           format: int64
+          description: "The amount recorded by the shop, in minor units of the shop's\
+            \ currency."
         foundAt:
           type: string
           format: date-time
+          description: When the discrepancy was detected.
         id:
           type: string
           format: uuid
+          description: The order ID.
         kind:
           type: string
+          description: "The discrepancy type. `UNKNOWN_HERE`: the shop has no record\
+            \ of the payment. `MONEY_MISSING`: the provider has no funds for a paid\
+            \ order. `MONEY_RETURNED`: the provider refunded an order that still counts\
+            \ as paid. `MONEY_LEFT`: the provider holds funds that it should not."
           enum:
           - UNKNOWN_HERE
           - MONEY_MISSING
@@ -19197,10 +21100,13 @@ components:
         providerAmount:
           type: integer
           format: int64
+          description: "The amount recorded by the provider, in minor units."
         providerReference:
           type: string
+          description: The provider's payment ID.
         providerStatus:
           type: string
+          description: The payment status at the provider.
           enum:
           - NONE
           - AUTHORIZED
@@ -19208,6 +21114,8 @@ components:
           - RETURNED
         status:
           type: string
+          description: The payment status in the shop; absent if the shop has no payment
+            for the order.
           enum:
           - AUTHORIZING
           - FAILED
@@ -19226,49 +21134,64 @@ components:
       - providerStatus
     ListedCustomer:
       type: object
+      description: A customer directory entry.
       properties:
         account:
           $ref: "#/components/schemas/Account"
+          description: The customer's account.
         spending:
           $ref: "#/components/schemas/Spending"
+          description: The customer's purchase totals.
       required:
       - account
       - spending
     ListedShare:
       type: object
+      description: A customer on an allocation list.
       properties:
         customerId:
           type: string
           format: uuid
+          description: The customer ID.
         declined:
           type: boolean
+          description: Whether the customer declined the offer.
         email:
           type: string
+          description: The customer's email address; absent if the account was deleted.
         given:
           type: integer
           format: int32
+          description: The units granted manually by staff.
         granted:
           type: integer
           format: int32
+          description: The requested units that were granted.
         items:
           type: array
+          description: "The share of each wine, in sale item order."
           items:
             $ref: "#/components/schemas/ShareView"
         name:
           type: string
+          description: The customer's name; absent if the account was deleted.
         orders:
           type: array
+          description: The customer's orders from the allocation.
           items:
             $ref: "#/components/schemas/ShareOrder"
         quantity:
           type: integer
           format: int32
+          description: The units offered.
         taken:
           type: integer
           format: int32
+          description: The units ordered from the share.
         wished:
           type: integer
           format: int32
+          description: The additional units requested.
       required:
       - customerId
       - declined
@@ -19280,49 +21203,64 @@ components:
       - wished
     Localized:
       type: object
+      description: "The translations of a product's country, region, grapes, food\
+        \ pairings and critics."
       properties:
         en:
           $ref: "#/components/schemas/Names"
+          description: The names in English.
         fr:
           $ref: "#/components/schemas/Names"
+          description: The names in French.
         ko:
           $ref: "#/components/schemas/Names"
+          description: The names in Korean.
       required:
       - en
       - ko
     LocalizedText:
       type: object
-      description: A text by language.
+      description: "A localised text, by language code."
       properties:
         en:
           type: string
+          description: The text in English.
         fr:
           type: string
+          description: The text in French.
         ko:
           type: string
+          description: The text in Korean.
       required:
       - en
       - ko
     LogView:
       type: object
+      description: A saga log entry.
       properties:
         actor:
           type: string
+          description: The operator who performed the action.
         at:
           type: string
           format: date-time
+          description: The time of the entry.
         attempt:
           type: integer
           format: int32
+          description: "The command's attempt number, starting at 1."
         commandId:
           type: string
+          description: The ID of the related command.
         direction:
           type: string
+          description: Whether the step was executed or compensated.
           enum:
           - FORWARD
           - COMPENSATE
         kind:
           type: string
+          description: The entry type.
           enum:
           - PLACED
           - COMMAND
@@ -19335,12 +21273,16 @@ components:
           - OUTCOME
         message:
           $ref: "#/components/schemas/Message"
+          description: The reply or event that was received.
         messageType:
           type: string
+          description: The type of `message`.
         note:
           type: string
+          description: The operator's note.
         reason:
           type: string
+          description: "The cancellation reason, if any."
           enum:
           - STOCK_OUT
           - COUPON_REJECTED
@@ -19355,6 +21297,7 @@ components:
           - SOLD_AT_COUNTER
         state:
           type: string
+          description: The saga state after this entry.
           enum:
           - ORDER_PENDING
           - CHECK_COUPON
@@ -19370,15 +21313,18 @@ components:
           - ORDER_CANCELED
         step:
           type: string
+          description: The saga step name.
       required:
       - at
       - kind
       - state
     LoggedAction:
       type: object
+      description: "An allocation log entry, with the current status of its order."
       properties:
         action:
           type: string
+          description: The action type.
           enum:
           - ALLOTTED
           - LISTED
@@ -19395,17 +21341,22 @@ components:
         at:
           type: string
           format: date-time
+          description: When the action occurred.
         customerId:
           type: string
           format: uuid
+          description: "The affected customer's ID, if any."
         number:
           type: integer
           format: int64
+          description: "The gapless sequence number, starting at 1."
         orderId:
           type: string
           format: uuid
+          description: "The related order's ID, if any."
         orderStatus:
           type: string
+          description: The current order status.
           enum:
           - PENDING
           - RESERVED
@@ -19422,8 +21373,10 @@ components:
         quantity:
           type: integer
           format: int32
+          description: The number of units involved.
         staff:
           type: string
+          description: "The staff member who performed the action, if any."
       required:
       - action
       - at
@@ -19431,27 +21384,36 @@ components:
       - quantity
     Login:
       type: object
+      description: A login session.
       properties:
         active:
           type: boolean
+          description: False if the session has ended or expired.
         at:
           type: string
           format: date-time
+          description: When the user logged in.
         current:
           type: boolean
+          description: Whether this request belongs to the session.
         endedAt:
           type: string
           format: date-time
+          description: When the session was ended.
         id:
           type: string
           format: uuid
+          description: The session ID.
         provider:
           type: string
+          description: "The login provider used, if any."
         renewedAt:
           type: string
           format: date-time
+          description: When the session was last refreshed.
         userAgent:
           type: string
+          description: The `User-Agent` header sent at login.
       required:
       - active
       - at
@@ -19459,60 +21421,80 @@ components:
       - id
     LoginProvider:
       type: object
+      description: An OpenID Connect login provider.
       properties:
         id:
           type: string
+          description: The provider ID.
         name:
           type: string
+          description: The display name.
         nameKo:
           type: string
+          description: The display name in Korean.
       required:
       - id
       - name
       - nameKo
     Look:
       type: object
+      description: The branding settings.
       properties:
         accent:
           type: string
+          description: "The brand colour, as lowercase `#rrggbb`; absent for the default\
+            \ colour."
         intro:
           $ref: "#/components/schemas/Translations"
+          description: The home page introduction.
         logo:
           type: string
+          description: The file name of the uploaded logo.
         name:
           type: string
+          description: "The shop's display name, which may differ from the seller's\
+            \ legal name."
         picture:
           type: string
+          description: The file name of the uploaded home page image.
       required:
       - name
     LookForm:
       type: object
+      description: The branding settings to save.
       properties:
         accent:
           type: string
+          description: "The accent colour in hexadecimal, such as `#7b1e3a`."
           pattern: "^(?:#[0-9a-fA-F]{6})$"
         intro:
           $ref: "#/components/schemas/ShortText"
+          description: The introduction on the home page.
         logo:
           type: string
+          description: "The logo's image name, from `POST /api/settings/pictures`."
           maxLength: 80
           minLength: 0
         name:
           type: string
+          description: The shop name.
           maxLength: 60
           minLength: 1
           pattern: "^(?:[^\\x00-\\x1f]*)$"
         picture:
           type: string
+          description: "The home page's image name, from `POST /api/settings/pictures`."
           maxLength: 80
           minLength: 0
       required:
       - name
     Lookup:
       type: object
+      description: A bulk user lookup.
       properties:
         emails:
           type: array
+          description: The email addresses to look up.
           items:
             type: string
           maxItems: 1000
@@ -19520,6 +21502,7 @@ components:
           x-nullable: true
         ids:
           type: array
+          description: The user IDs to look up.
           items:
             type: string
             format: uuid
@@ -19528,65 +21511,92 @@ components:
           x-nullable: true
     LostInvoices:
       type: object
+      description: A period whose invoices and credit notes may have been lost after
+        customers received them.
       properties:
         from:
           type: string
           format: date-time
+          description: The start of the period.
         lastNumber:
           type: string
+          description: The number of the last surviving document issued before the
+            loss.
         until:
           type: string
           format: date-time
+          description: The end of the period.
       required:
       - from
       - until
     LotReceipt:
       type: object
+      description: A signed proof of entry in a draw.
       properties:
         receipt:
           type: string
+          description: "The receipt, as a compact JWS."
       required:
       - receipt
     MailPreview:
       type: object
+      description: A rendered email.
       properties:
         html:
           type: string
+          description: The HTML body.
         subject:
           type: string
+          description: The subject line.
         text:
           type: string
+          description: The plain-text body.
       required:
       - html
       - subject
       - text
     MailSummary:
       type: object
+      description: An email and its delivery status.
       properties:
         attempts:
           type: integer
           format: int32
+          description: The number of send attempts.
         cause:
           type: string
+          description: The identifier of the event that triggered the email.
         createdAt:
           type: string
           format: date-time
+          description: The creation time.
         id:
           type: string
           format: uuid
+          description: The email ID.
         kind:
           type: string
+          description: "The email type; not an enum, because later versions may add\
+            \ types."
         language:
           type: string
+          description: The email language; absent until the first attempt.
         lastError:
           type: string
+          description: "The most recent error, if any."
         recipient:
           type: string
+          description: The recipient's address; absent if unknown or if the account
+            was deleted.
         sentAt:
           type: string
           format: date-time
+          description: When the email was sent.
         status:
           type: string
+          description: "The delivery status. `IN_DOUBT` means that the provider may\
+            \ or may not have sent the email, and `WITHDRAWN` that it was dropped,\
+            \ for example because it expired."
           enum:
           - WAITING_FOR_ADDRESS
           - PENDING
@@ -19599,6 +21609,7 @@ components:
           - RECIPIENT_LEFT
         subject:
           type: string
+          description: The subject line; absent until the first attempt.
       required:
       - attempts
       - cause
@@ -19608,13 +21619,18 @@ components:
       - status
     MailTest:
       type: object
+      description: The email provider and the result of the last test email.
       properties:
         bounced:
           type: boolean
+          description: "Whether a bounce or complaint was reported for the address,\
+            \ which can happen after the provider accepts the email."
         last:
           $ref: "#/components/schemas/MailSummary"
+          description: The last test email; absent if none was requested.
         provider:
           type: string
+          description: The configured email provider.
           enum:
           - NONE
           - SIMULATOR
@@ -19625,87 +21641,117 @@ components:
       - provider
     MailText:
       type: object
+      description: The content of an email.
       properties:
         text:
           type: string
+          description: "The plain-text body, without codes or link tokens."
       required:
       - text
     MatchingMembers:
       type: object
+      description: The users that match a filter.
       properties:
         ids:
           type: array
+          description: The user IDs.
           items:
             type: string
             format: uuid
         total:
           type: integer
           format: int64
+          description: "The total number of matches, regardless of the limit."
       required:
       - ids
       - total
     Merchant:
       type: object
+      description: "The seller's business details, shown on every page and in every\
+        \ email. All fields are absent in a new shop."
       properties:
         address:
           type: string
+          description: The business address.
         businessNumber:
           type: string
+          description: The business registration number.
         email:
           type: string
+          description: The contact email address.
         mailOrderNumber:
           type: string
+          description: The Korean mail-order registration number.
         name:
           type: string
+          description: The seller's legal name.
         phone:
           type: string
+          description: The contact phone number.
         representative:
           type: string
+          description: The business's legal representative.
     MerchantForm:
       type: object
+      description: The business details to save. The required fields depend on the
+        shop's country.
       properties:
         address:
           type: string
+          description: The business address.
           maxLength: 300
           minLength: 0
         businessNumber:
           type: string
+          description: The business registration number.
           maxLength: 60
           minLength: 0
         email:
           type: string
           format: email
+          description: The business's contact email address.
           maxLength: 254
           minLength: 0
         mailOrderNumber:
           type: string
+          description: The Korean mail-order registration number.
           maxLength: 60
           minLength: 0
         name:
           type: string
+          description: The legal business name.
           maxLength: 100
           minLength: 0
           pattern: "^(?:[^\\x00-\\x1f]*)$"
         phone:
           type: string
+          description: The contact phone number.
           maxLength: 40
           minLength: 0
         representative:
           type: string
+          description: The business's legal representative.
           maxLength: 100
           minLength: 0
-    Message: {}
+    Message:
+      description: "A Kafka message payload. `docs/asyncapi.yaml` lists the message\
+        \ types by wire name, which is independent of the class name."
     MessageView:
       type: object
+      description: A Kafka message that a saga would send.
       properties:
         message:
           $ref: "#/components/schemas/Message"
+          description: The message payload.
         messageId:
           type: string
+          description: The message ID.
         messageType:
           type: string
+          description: The message type.
         topic:
           type: string
+          description: The destination topic.
       required:
       - message
       - messageId
@@ -19713,22 +21759,28 @@ components:
       - topic
     Minute:
       type: object
+      description: The outcomes of the sagas that ended in one minute.
       properties:
         at:
           type: string
           format: date-time
+          description: The start of the minute.
         cancelled:
           type: integer
           format: int64
+          description: The number of orders cancelled for any other reason.
         notPaidInTime:
           type: integer
           format: int64
+          description: The number of orders whose payment deadline expired.
         outOfStock:
           type: integer
           format: int64
+          description: The number of orders cancelled for lack of stock.
         paid:
           type: integer
           format: int64
+          description: The number of paid orders.
       required:
       - at
       - cancelled
@@ -19737,9 +21789,11 @@ components:
       - paid
     MissingTerm:
       type: object
+      description: An untranslated name used by products.
       properties:
         kind:
           type: string
+          description: The term type.
           enum:
           - COUNTRY
           - REGION
@@ -19748,34 +21802,45 @@ components:
           - CRITIC
         name:
           type: string
+          description: The untranslated name.
         wines:
           type: integer
           format: int32
+          description: The number of products that use the name.
       required:
       - kind
       - name
       - wines
     MoneyEntry:
       type: object
+      description: An offline payment or repayment recorded by staff. A mistaken entry
+        is voided and remains visible.
       properties:
         amount:
           type: integer
           format: int64
+          description: "The amount, in minor units of the shop's currency; always\
+            \ positive."
         at:
           type: string
           format: date-time
+          description: When the entry was recorded.
         by:
           type: string
+          description: The name of the staff member who recorded the entry.
         id:
           type: string
           format: uuid
+          description: The entry ID.
         kind:
           type: string
+          description: Whether the money was received or paid back.
           enum:
           - RECEIVED
           - GIVEN_BACK
         means:
           type: string
+          description: How the money was paid.
           enum:
           - CASH
           - CARD
@@ -19783,8 +21848,10 @@ components:
         withdrawnAt:
           type: string
           format: date-time
+          description: When the entry was voided.
         withdrawnBy:
           type: string
+          description: The name of the staff member who voided the entry.
       required:
       - amount
       - at
@@ -19794,15 +21861,20 @@ components:
       - means
     MovementView:
       type: object
+      description: A stock ledger entry.
       properties:
         at:
           type: string
           format: date-time
+          description: When the movement was recorded.
         id:
           type: integer
           format: int64
+          description: The movement ID.
         kind:
           type: string
+          description: "The movement type. `COUNTER` is a POS sale; `SHORT` is stock\
+            \ taken from paid orders for a POS sale, or returned to them if negative."
           enum:
           - INITIAL
           - RECEIVED
@@ -19814,12 +21886,16 @@ components:
         quantity:
           type: integer
           format: int32
+          description: The change in units on hand.
         reason:
           type: string
+          description: The reason for a correction.
         recordedBy:
           type: string
+          description: The staff member or API key that recorded the movement.
         reference:
           type: string
+          description: "The reference of the cause, such as an order or receipt."
       required:
       - at
       - id
@@ -19828,34 +21904,43 @@ components:
       - reference
     NamedRow:
       type: object
+      description: A row of a customer import.
       properties:
         email:
           type: string
+          description: The email address.
         row:
           type: integer
           format: int32
+          description: "The spreadsheet row number, starting at 1."
       required:
       - email
       - row
     Names:
       type: object
+      description: A product's terms in one language.
       properties:
         country:
           type: string
+          description: The country name.
         critics:
           type: array
+          description: "The critic of each score, in the order of `scores`."
           items:
             type: string
         grapes:
           type: array
+          description: The grape varieties.
           items:
             type: string
         pairings:
           type: array
+          description: The food pairings.
           items:
             type: string
         region:
           type: string
+          description: The region name.
       required:
       - country
       - critics
@@ -19864,9 +21949,11 @@ components:
       - region
     NewAcknowledgement:
       type: object
+      description: A request to acknowledge a finding.
       properties:
         reason:
           type: string
+          description: Why the finding is acceptable.
           maxLength: 500
           minLength: 1
           pattern: ^\s*\S
@@ -19874,35 +21961,47 @@ components:
       - reason
     NewAddress:
       type: object
+      description: A delivery address in a request.
       properties:
         country:
           type: string
+          description: The ISO 3166-1 alpha-2 country code; defaults to the shop's
+            country.
           pattern: "^(?:[A-Z]{2})$"
         line1:
           type: string
+          description: The first address line.
           maxLength: 200
           minLength: 1
           pattern: ^\s*\S
         line2:
           type: string
+          description: The second address line.
           maxLength: 200
           minLength: 0
         phone:
           type: string
+          description: "The recipient's phone number, in international format or the\
+            \ national format of the destination or the shop's country."
           maxLength: 40
           minLength: 1
           pattern: ^\s*\S
         postalCode:
           type: string
+          description: "The postal code; required in countries that use one, and normalised\
+            \ to their format."
           maxLength: 20
           minLength: 0
         recipient:
           type: string
+          description: The recipient's name.
           maxLength: 100
           minLength: 1
           pattern: ^\s*\S
         town:
           type: string
+          description: "The town or city; absent where it is part of the first line,\
+            \ as in Korea."
           maxLength: 100
           minLength: 0
       required:
@@ -19911,15 +22010,18 @@ components:
       - recipient
     NewAnnouncementTest:
       type: object
+      description: A request to send a test email.
       properties:
         address:
           type: string
           format: email
+          description: The recipient's email address.
           maxLength: 254
           minLength: 1
           pattern: ^\s*\S
         language:
           type: string
+          description: "The email language: `KO`, `EN` or an additional shop language."
           enum:
           - KO
           - EN
@@ -19928,16 +22030,21 @@ components:
       - language
     NewApiKey:
       type: object
+      description: A request to create an API key.
       properties:
         expiresAt:
           type: string
           format: date-time
+          description: "The expiry time, within ten years; omit for a key that does\
+            \ not expire."
         name:
           type: string
+          description: The display name.
           maxLength: 100
           minLength: 1
         roles:
           type: array
+          description: "The roles to grant: `CELLAR`, `SUPPORT` or `ACCOUNTING`."
           items:
             type: string
             enum:
@@ -19951,9 +22058,11 @@ components:
       - roles
     NewCallOff:
       type: object
+      description: A request to cancel a sale.
       properties:
         message:
           type: string
+          description: The cancellation message sent to customers.
           maxLength: 500
           minLength: 1
           pattern: "^(?:[\\P{Cc}\\r\\n]*)$"
@@ -19961,55 +22070,72 @@ components:
       - message
     NewClosure:
       type: object
+      description: A request to schedule a holiday closure.
       properties:
         from:
           type: string
           format: date-time
+          description: When the closure starts; defaults to now.
         message:
           $ref: "#/components/schemas/ClosureMessage"
+          description: The notice shown to customers.
         until:
           type: string
           format: date-time
+          description: "When the shop reopens, at most a year ahead."
       required:
       - message
       - until
     NewDeadline:
       type: object
+      description: A request to extend a payment or pick-up deadline.
       properties:
         until:
           type: string
           format: date-time
+          description: "The new deadline, at most 90 days ahead."
       required:
       - until
     NewEntry:
       type: object
+      description: A request to enter a sale.
       properties:
         acceptsFewer:
           type: boolean
+          description: True to accept fewer units if not enough remain.
         items:
           type: array
+          description: The requested wines; use instead of `quantity`.
           items:
             $ref: "#/components/schemas/WantedItem"
           x-nullable: true
         quantity:
           type: integer
           format: int32
+          description: The units of the sale's first wine; defaults to 1.
           minimum: 1
     NewEvent:
       type: object
+      description: "A request to create a release, allocation or ballot."
       properties:
         arrivalsPerSecond:
           type: integer
           format: int32
+          description: "The waiting room's admission rate, in customers per second;\
+            \ defaults to 2,000."
           maximum: 1000000
           minimum: 0
         ballot:
           $ref: "#/components/schemas/BallotForm"
+          description: The schedule and rules; ballots only.
         endsAt:
           type: string
           format: date-time
+          description: When the sale ends.
         items:
           type: array
+          description: "The wines on offer; use instead of `productId`, `quantity`\
+            \ and `price`."
           items:
             $ref: "#/components/schemas/NewEventItem"
           maxItems: 12
@@ -20017,56 +22143,73 @@ components:
           x-nullable: true
         kind:
           type: string
+          description: The sale type; defaults to a release.
           enum:
           - RELEASE
           - ALLOCATION
           - BALLOT
         leftover:
           $ref: "#/components/schemas/Leftover"
+          description: The destination of the allocation's unclaimed units.
         message:
           type: string
+          description: The message included in offers; allocations only.
           maxLength: 2000
           minLength: 0
         minimumBottles:
           type: integer
           format: int32
+          description: "The minimum order size in bottles, if any."
           maximum: 999
           minimum: 0
         name:
           type: string
+          description: The sale name.
           maxLength: 200
           minLength: 1
           pattern: "^(?:\\P{Cc}*)$"
         paymentWindow:
           type: string
           format: duration
+          description: "The payment window for waitlist and allocation request orders,\
+            \ as an ISO 8601 duration; defaults to the shop's setting."
         perCustomer:
           type: integer
           format: int32
+          description: "The purchase limit per customer, in units; defaults to 1."
           maximum: 999
           minimum: 1
         price:
           type: integer
           format: int64
+          description: "The unit price, in minor units of the shop's currency; defaults\
+            \ to the list price."
           maximum: 1000000000000
           minimum: 1
         productId:
           type: string
           format: uuid
+          description: "The product ID, for a single-wine sale."
         quantity:
           type: integer
           format: int32
+          description: The number of units (bottles or cases) in the sale.
           maximum: 1000000
           minimum: 1
         safeguards:
           $ref: "#/components/schemas/Safeguards"
+          description: The protection against bots and duplicate accounts.
         startsAt:
           type: string
           format: date-time
+          description: When the sale is scheduled to start.
         story:
           $ref: "#/components/schemas/StoryForm"
+          description: The sale's promotional text and image.
         tiers:
           type: array
+          description: "The access tiers, in opening order. Without tiers, the sale\
+            \ opens to all customers at once."
           items:
             $ref: "#/components/schemas/Tier"
           maxItems: 10
@@ -20074,8 +22217,11 @@ components:
           x-nullable: true
         waitingLine:
           type: boolean
+          description: Whether customers can join a waitlist once the release sells
+            out; defaults to false.
         waysToPay:
           type: array
+          description: The accepted payment methods; defaults to the shop's methods.
           items:
             $ref: "#/components/schemas/WayForm"
           x-nullable: true
@@ -20085,27 +22231,36 @@ components:
       - startsAt
     NewEventItem:
       type: object
+      description: A wine to offer in a sale.
       properties:
         perCustomer:
           type: integer
           format: int32
+          description: "The purchase limit per customer, in units; defaults to the\
+            \ sale's limit."
           maximum: 999
           minimum: 1
         price:
           type: integer
           format: int64
+          description: "The unit price, in minor units of the shop's currency; defaults\
+            \ to the list price."
           maximum: 1000000000000
           minimum: 1
         productId:
           type: string
           format: uuid
+          description: The product ID.
         quantity:
           type: integer
           format: int32
+          description: The number of units (bottles or cases) in the sale.
           maximum: 1000000
           minimum: 1
         tiers:
           type: array
+          description: "The wine's limits, one element per sale tier; defaults to\
+            \ the limits of the sale's tiers."
           items:
             $ref: "#/components/schemas/ItemTier"
           maxItems: 10
@@ -20116,9 +22271,11 @@ components:
       - quantity
     NewExclusion:
       type: object
+      description: A request to exclude a ballot entry.
       properties:
         reason:
           type: string
+          description: "The reason, which is emailed to the customer and not published."
           maxLength: 500
           minLength: 1
           pattern: "^(?:[\\P{Cc}\\r\\n]*)$"
@@ -20126,18 +22283,23 @@ components:
       - reason
     NewFulfilment:
       type: object
+      description: The pick-up or delivery choice for an order.
       properties:
         address:
           $ref: "#/components/schemas/NewAddress"
+          description: "The address, for delivery."
         note:
           type: string
+          description: The delivery instructions for the courier.
           maxLength: 200
           minLength: 0
         storeId:
           type: string
           format: uuid
+          description: "The store ID, for pick-up."
         type:
           type: string
+          description: The fulfilment method.
           enum:
           - PICKUP
           - DELIVERY
@@ -20145,15 +22307,18 @@ components:
       - type
     NewGrant:
       type: object
+      description: A request to grant allocation units to a customer.
       properties:
         email:
           type: string
+          description: The customer's email address.
           maxLength: 254
           minLength: 1
           pattern: ^\s*\S
         quantity:
           type: integer
           format: int32
+          description: The number of units to grant.
           maximum: 999
           minimum: 1
       required:
@@ -20161,24 +22326,31 @@ components:
       - quantity
     NewMoneyEntry:
       type: object
+      description: A request to record an offline payment or repayment.
       properties:
         acceptDifference:
           type: boolean
+          description: True to accept an amount that differs from the outstanding
+            balance.
         amount:
           type: integer
           format: int64
+          description: "The amount, in minor units of the shop's currency."
           exclusiveMinimum: 0
           maximum: 1000000000000
         id:
           type: string
           format: uuid
+          description: "A client-generated entry ID, which makes the request idempotent."
         kind:
           type: string
+          description: Whether the money was received or paid back.
           enum:
           - RECEIVED
           - GIVEN_BACK
         means:
           type: string
+          description: How the money was paid.
           enum:
           - CASH
           - CARD
@@ -20190,30 +22362,39 @@ components:
       - means
     NewOrder:
       type: object
+      description: A request to place an order.
       properties:
         confirmedAge:
           type: integer
           format: int32
+          description: "The minimum age that the customer confirmed, in years."
           maximum: 25
           minimum: 18
         couponCode:
           type: string
+          description: The coupon code to apply.
           maxLength: 64
           minLength: 1
         fulfilment:
           $ref: "#/components/schemas/NewFulfilment"
+          description: The pick-up or delivery choice.
         lines:
           type: array
+          description: The line items.
           items:
             $ref: "#/components/schemas/Line"
           maxItems: 20
           minItems: 1
         termsVersion:
           type: string
+          description: The version of the terms of sale shown to the customer; defaults
+            to the current version.
           maxLength: 40
           minLength: 1
         whenOutOfStock:
           type: string
+          description: "What to do if stock is insufficient: `CANCEL` (the default),\
+            \ or `RESERVE` to place a backorder."
           enum:
           - CANCEL
           - RESERVE
@@ -20221,24 +22402,29 @@ components:
       - lines
     NewPasskey:
       type: object
+      description: "A passkey registration, from `navigator.credentials.create`."
       properties:
         attestationObject:
           type: string
+          description: "The WebAuthn attestation object, in base64url."
           maxLength: 8192
           minLength: 1
           pattern: ^\s*\S
         challenge:
           type: string
+          description: "The challenge issued by the server; valid once, for 10 minutes."
           maxLength: 200
           minLength: 1
           pattern: ^\s*\S
         clientDataJSON:
           type: string
+          description: "The WebAuthn client data, in base64url."
           maxLength: 2048
           minLength: 1
           pattern: ^\s*\S
         name:
           type: string
+          description: The passkey's display name.
           maxLength: 60
           minLength: 1
           pattern: "^(?:[^\\x00-\\x1f]*)$"
@@ -20249,9 +22435,11 @@ components:
       - name
     NewPriceChange:
       type: object
+      description: A request to preview a bulk price change.
       properties:
         ids:
           type: array
+          description: The product IDs.
           items:
             type: string
             format: uuid
@@ -20259,80 +22447,105 @@ components:
           minItems: 1
         rule:
           $ref: "#/components/schemas/PriceRule"
+          description: The pricing rule.
       required:
       - ids
       - rule
     NewProduct:
       type: object
+      description: A request to create a product.
       properties:
         abv:
           type: number
+          description: "The alcohol by volume, in percent."
           maximum: 60
           minimum: 0
         adManagerEmail:
           type: string
           format: email
+          description: The email address notified when advertising should be suspended
+            or resumed.
           maxLength: 254
           minLength: 0
         advertised:
           type: boolean
+          description: Whether the product is being advertised.
         allergens:
           type: string
+          description: The allergen statement from the label.
           maxLength: 200
           minLength: 0
         allergensFr:
           type: string
+          description: The `allergens` in French.
           maxLength: 200
           minLength: 0
         allergensKo:
           type: string
+          description: The `allergens` in Korean.
           maxLength: 200
           minLength: 0
         barcode:
           type: string
+          description: The barcode (GTIN) of the bottle or case; vintages may share
+            one.
           pattern: "^(?:\\d{8}|\\d{12,14})$"
         bottleMl:
           type: integer
           format: int32
+          description: "The bottle size, in millilitres; 750 for a new product by\
+            \ default."
           maximum: 30000
           minimum: 20
         carbohydrate:
           type: number
+          description: "The carbohydrate per 100 ml, in grams."
           maximum: 100
           minimum: 0
         country:
           type: string
+          description: The country of origin.
           maxLength: 100
           minLength: 1
           pattern: ^\s*\S
         description:
           type: string
+          description: The product description.
           maxLength: 4000
           minLength: 0
         descriptionFr:
           type: string
+          description: The `description` in French.
           maxLength: 4000
           minLength: 0
         descriptionKo:
           type: string
+          description: The `description` in Korean.
           maxLength: 4000
           minLength: 0
         energyKcal:
           type: integer
           format: int32
+          description: "The energy per 100 ml, in kilocalories."
           maximum: 1000
           minimum: 0
         energyKj:
           type: integer
           format: int32
+          description: "The energy per 100 ml, in kilojoules."
           maximum: 4000
           minimum: 0
         featured:
           type: boolean
+          description: Whether the product is listed first on the home page.
         forSale:
           type: boolean
+          description: Whether the product accepts orders while published; defaults
+            to true.
         grapes:
           type: array
+          description: The grape varieties; empty if unknown. Requests may send a
+            single name instead of a list.
           items:
             type: string
             maxLength: 60
@@ -20342,48 +22555,62 @@ components:
           x-nullable: true
         ingredients:
           type: string
+          description: The ingredient list.
           maxLength: 4000
           minLength: 0
         ingredientsFr:
           type: string
+          description: The `ingredients` in French.
           maxLength: 4000
           minLength: 0
         ingredientsKo:
           type: string
+          description: The `ingredients` in Korean.
           maxLength: 4000
           minLength: 0
         initialStock:
           type: integer
           format: int32
+          description: The initial number of units on hand; has no effect once the
+            product exists.
           maximum: 1000000
           minimum: 0
         lwin:
           type: string
+          description: "The Liv-ex Wine Identification Number (LWIN), with 7, 11,\
+            \ 16 or 18 digits."
           pattern: "^(?:\\d{7}|\\d{11}|\\d{16}|\\d{18})$"
         name:
           type: string
+          description: The wine name.
           maxLength: 200
           minLength: 1
           pattern: ^\s*\S
         nameFr:
           type: string
+          description: The `name` in French.
           maxLength: 200
           minLength: 0
           pattern: "^(?:[\\s\\S]*\\S[\\s\\S]*)$"
         nameKo:
           type: string
+          description: The `name` in Korean.
           maxLength: 200
           minLength: 0
           pattern: "^(?:[\\s\\S]*\\S[\\s\\S]*)$"
         nonVintage:
           type: boolean
+          description: Whether the wine is a blend of several years.
         packSize:
           type: integer
           format: int32
+          description: The number of bottles sold as one unit; 1 for a new product
+            by default.
           maximum: 99
           minimum: 1
         pairings:
           type: array
+          description: The food pairings.
           items:
             type: string
             maxLength: 60
@@ -20394,39 +22621,50 @@ components:
         price:
           type: integer
           format: int64
+          description: "The price of one bottle or pack, in minor units of the shop's\
+            \ currency."
           maximum: 1000000000
           minimum: 1
         producer:
           type: string
+          description: The producer name.
           maxLength: 200
           minLength: 1
           pattern: ^\s*\S
         producerFr:
           type: string
+          description: The `producer` in French.
           maxLength: 200
           minLength: 0
           pattern: "^(?:[\\s\\S]*\\S[\\s\\S]*)$"
         producerKo:
           type: string
+          description: The `producer` in Korean.
           maxLength: 200
           minLength: 0
           pattern: "^(?:[\\s\\S]*\\S[\\s\\S]*)$"
         region:
           type: string
+          description: "The region, with its parts separated by commas; empty if unknown."
           maxLength: 100
           minLength: 0
         reorderPoint:
           type: integer
           format: int32
+          description: The number of available units at or below which the product
+            is reordered.
           maximum: 1000000
           minimum: 0
         reorderQuantity:
           type: integer
           format: int32
+          description: "The number of units per supplier order; without it, the product\
+            \ is not reordered."
           maximum: 1000000
           minimum: 1
         scores:
           type: array
+          description: The critic scores.
           items:
             $ref: "#/components/schemas/Score"
           maxItems: 10
@@ -20434,11 +22672,13 @@ components:
           x-nullable: true
         sku:
           type: string
+          description: The merchant's unique stock keeping unit (SKU).
           maxLength: 60
           minLength: 0
           pattern: "^(?:[\\s\\S]*\\S[\\s\\S]*)$"
         status:
           type: string
+          description: The publication status; `PUBLISHED` for a new product by default.
           enum:
           - DRAFT
           - PUBLISHED
@@ -20446,26 +22686,32 @@ components:
         stockManagerEmail:
           type: string
           format: email
+          description: The email address notified when replenishment fails.
           maxLength: 254
           minLength: 0
         sugars:
           type: number
+          description: "The sugars per 100 ml, in grams."
           maximum: 100
           minimum: 0
         tastingNote:
           type: string
+          description: The tasting note.
           maxLength: 4000
           minLength: 0
         tastingNoteFr:
           type: string
+          description: The `tastingNote` in French.
           maxLength: 4000
           minLength: 0
         tastingNoteKo:
           type: string
+          description: The `tastingNote` in Korean.
           maxLength: 4000
           minLength: 0
         type:
           type: string
+          description: The wine type.
           enum:
           - RED
           - WHITE
@@ -20476,6 +22722,7 @@ components:
         vintage:
           type: integer
           format: int32
+          description: The vintage year.
           maximum: 2100
           minimum: 1800
       required:
@@ -20487,17 +22734,22 @@ components:
       - type
     NewQuote:
       type: object
+      description: "A request to preview a cancellation, return or refund."
       properties:
         besideWithdrawals:
           type: boolean
+          description: True if the items are separate from those in open returns;
+            staff only.
         lines:
           type: array
+          description: The items to remove.
           items:
             $ref: "#/components/schemas/RequestedLine"
           maxItems: 20
           minItems: 1
         returnReason:
           type: string
+          description: The return reason to assume.
           enum:
           - CHANGED_MIND
           - DAMAGED
@@ -20507,20 +22759,28 @@ components:
       - lines
     NewRefund:
       type: object
+      description: A request to refund items or an amount.
       properties:
         amount:
           type: integer
           format: int64
+          description: "The refund amount, in minor units of the shop's currency;\
+            \ defaults to the cost of the items."
           minimum: 1
         besideWithdrawals:
           type: boolean
+          description: True if the items are separate from those in open returns.
         forDelivery:
           type: boolean
+          description: True to apply the amount to the delivery cost.
         forProductId:
           type: string
           format: uuid
+          description: "The ID of the product that the amount applies to. Without\
+            \ this field or `forDelivery`, the amount is spread across all wines."
         lines:
           type: array
+          description: The items to refund; omit for an amount-only refund.
           items:
             $ref: "#/components/schemas/RequestedLine"
           maxItems: 20
@@ -20528,17 +22788,23 @@ components:
           x-nullable: true
         message:
           type: string
+          description: "A message for the customer, shown on the order page and in\
+            \ the email."
           maxLength: 500
           minLength: 0
         reason:
           type: string
+          description: "An internal note, visible only to staff."
           maxLength: 500
           minLength: 1
           pattern: ^\s*\S
         restock:
           type: boolean
+          description: Whether to return the items to stock.
         returnReason:
           type: string
+          description: "The return reason for all items. By default, items in an open\
+            \ return keep the customer's reason, and others count as the shop's fault."
           enum:
           - CHANGED_MIND
           - DAMAGED
@@ -20549,9 +22815,11 @@ components:
       - restock
     NewReplacement:
       type: object
+      description: A request to replace items free of charge.
       properties:
         lines:
           type: array
+          description: The items to replace.
           items:
             $ref: "#/components/schemas/RequestedLine"
           maxItems: 20
@@ -20560,11 +22828,16 @@ components:
       - lines
     NewShare:
       type: object
+      description: A row of a new allocation list. Validation errors identify the
+        row by number.
       properties:
         email:
           type: string
+          description: The customer's email address.
         quantities:
           type: array
+          description: "The units of each wine, in sale item order; use instead of\
+            \ `quantity`."
           items:
             type: integer
             format: int32
@@ -20572,18 +22845,23 @@ components:
         quantity:
           type: integer
           format: int32
+          description: The units offered; 0 lets the customer only make an allocation
+            request.
       required:
       - email
     NewShipment:
       type: object
+      description: A request to create or correct a shipment.
       properties:
         carrier:
           type: string
+          description: The carrier name.
           maxLength: 100
           minLength: 1
           pattern: ^\s*\S
         moreTrackingNumbers:
           type: array
+          description: The tracking numbers of additional parcels.
           items:
             type: string
             maxLength: 100
@@ -20593,8 +22871,11 @@ components:
           x-nullable: true
         refuseUsedNumbers:
           type: boolean
+          description: True to reject a tracking number already used for another customer
+            or address.
         trackingNumber:
           type: string
+          description: The first parcel's tracking number.
           maxLength: 100
           minLength: 1
           pattern: ^\s*\S
@@ -20603,19 +22884,24 @@ components:
       - trackingNumber
     NewTerm:
       type: object
+      description: "A request to save a custom term. Names cannot contain commas,\
+        \ which are used as separators."
       properties:
         en:
           type: string
+          description: The name in English.
           maxLength: 60
           minLength: 1
           pattern: "^(?:[^,]*)$"
         fr:
           type: string
+          description: The name in French.
           maxLength: 60
           minLength: 1
           pattern: "^(?:[^,]*)$"
         kind:
           type: string
+          description: The term type.
           enum:
           - COUNTRY
           - REGION
@@ -20624,11 +22910,13 @@ components:
           - CRITIC
         ko:
           type: string
+          description: The name in Korean.
           maxLength: 60
           minLength: 1
           pattern: "^(?:[^,]*)$"
         others:
           type: array
+          description: The aliases accepted in input and search.
           items:
             type: string
             maxLength: 60
@@ -20639,6 +22927,7 @@ components:
           x-nullable: true
         under:
           type: string
+          description: "The name of an existing parent term, in any language."
           maxLength: 60
           minLength: 0
       required:
@@ -20647,15 +22936,18 @@ components:
       - ko
     NewTestMail:
       type: object
+      description: A request to send a test email.
       properties:
         address:
           type: string
           format: email
+          description: The recipient's email address.
           maxLength: 254
           minLength: 1
           pattern: ^\s*\S
         language:
           type: string
+          description: "The email language: `KO`, `EN` or an additional shop language."
           enum:
           - KO
           - EN
@@ -20664,34 +22956,42 @@ components:
       - language
     NewUnpaidLimit:
       type: object
+      description: A request to raise a customer's limit on unpaid bottles.
       properties:
         bottlesMax:
           type: integer
           format: int32
+          description: "The new limit in bottles, which must exceed the shop-wide\
+            \ limit."
           maximum: 100000
           minimum: 1
       required:
       - bottlesMax
     NewWish:
       type: object
+      description: The quantity of an allocation request or grant.
       properties:
         quantity:
           type: integer
           format: int32
+          description: The number of units to request or grant.
           maximum: 999
           minimum: 1
       required:
       - quantity
     NewWriteOff:
       type: object
+      description: A request to write off a sale's stock.
       properties:
         quantity:
           type: integer
           format: int32
+          description: The number of units to write off.
           maximum: 1000000
           minimum: 1
         reason:
           type: string
+          description: The reason recorded in the stock ledger.
           maxLength: 500
           minLength: 1
           pattern: ^\s*\S
@@ -20700,32 +23000,44 @@ components:
       - reason
     Note:
       type: object
+      description: An operator's note on a saga action.
       properties:
         reason:
           type: string
+          description: "The internal reason, recorded in the saga log."
           maxLength: 500
           minLength: 0
     OfOrder:
       type: object
+      description: A payment dispute with its order ID.
       properties:
         amount:
           type: integer
           format: int64
+          description: "The disputed amount, in minor units of the shop's currency."
         id:
           type: string
+          description: "The provider's dispute ID, unique within the payment."
         openedAt:
           type: string
           format: date-time
+          description: When the dispute was opened.
         orderId:
           type: string
           format: uuid
+          description: The order ID.
         reason:
           type: string
+          description: The reason reported by the provider.
         respondBy:
           type: string
           format: date-time
+          description: "The deadline for submitting evidence, if the provider sets\
+            \ one."
         status:
           type: string
+          description: "The dispute status. `LOST` means a chargeback, and `CLOSED`\
+            \ that the shop keeps the payment."
           enum:
           - OPEN
           - LOST
@@ -20739,16 +23051,20 @@ components:
       - status
     Offenders:
       type: object
+      description: The violations of an audit rule.
       properties:
         named:
           type: array
+          description: "The details of the first violations, as text."
           items:
             type: string
         total:
           type: integer
           format: int64
+          description: The total number of violations.
         violations:
           type: array
+          description: The first violations found.
           items:
             $ref: "#/components/schemas/Violation"
       required:
@@ -20757,19 +23073,28 @@ components:
       - violations
     Offered:
       type: object
+      description: The shop's fulfilment options.
       properties:
         delivery:
           type: boolean
+          description: Whether delivery is offered.
         deliveryCost:
           type: integer
           format: int64
+          description: "The domestic delivery cost for one bottle, in minor units\
+            \ of the shop's currency."
         deliveryFreeFrom:
           type: integer
           format: int64
+          description: "The free delivery threshold, in minor units of the shop's\
+            \ currency; absent if there is none."
         deliveryVaries:
           type: boolean
+          description: Whether the cost depends on the destination or the number of
+            bottles.
         pickup:
           type: boolean
+          description: Whether pick-up is offered.
       required:
       - delivery
       - deliveryCost
@@ -20777,19 +23102,25 @@ components:
       - pickup
     OfferedRepair:
       type: object
+      description: A preview of a repair.
       properties:
         name:
           type: string
+          description: The repair name.
         service:
           type: string
+          description: The service that offers the repair.
         steps:
           type: array
+          description: The steps that the repair would perform.
           items:
             $ref: "#/components/schemas/RepairStep"
         title:
           $ref: "#/components/schemas/LocalizedText"
+          description: The display title.
         version:
           type: string
+          description: A version that changes whenever the steps do.
       required:
       - name
       - service
@@ -20798,13 +23129,16 @@ components:
       - version
     OfferedRepairs:
       type: object
+      description: The available repairs for a finding.
       properties:
         repairs:
           type: array
+          description: The repairs that can run now.
           items:
             $ref: "#/components/schemas/OfferedRepair"
         unavailable:
           type: array
+          description: The services that did not respond.
           items:
             type: string
       required:
@@ -20812,28 +23146,36 @@ components:
       - unavailable
     OfferedShare:
       type: object
+      description: The allocation share offered to a customer.
       properties:
         declined:
           type: boolean
+          description: Whether the customer declined the offer.
         quantity:
           type: integer
           format: int32
+          description: The units offered.
         removed:
           type: boolean
+          description: Whether staff removed the customer from the list.
       required:
       - declined
       - quantity
       - removed
     OfferedWay:
       type: object
+      description: A payment method enabled for the shop or a sale.
       properties:
         groupIds:
           type: array
+          description: The IDs of the customer groups that may use it; empty for all
+            customers.
           items:
             type: string
             format: uuid
         way:
           type: string
+          description: The payment method.
           enum:
           - PROVIDER
           - AT_PICKUP
@@ -20843,12 +23185,15 @@ components:
       - way
     Open:
       type: object
+      description: The open sagas in one state.
       properties:
         sagas:
           type: integer
           format: int64
+          description: The number of sagas in this state.
         state:
           type: string
+          description: The saga state.
           enum:
           - ORDER_PENDING
           - CHECK_COUPON
@@ -20865,88 +23210,125 @@ components:
         stuck:
           type: integer
           format: int64
+          description: How many of them are stuck.
       required:
       - sagas
       - state
       - stuck
     Opening:
       type: object
+      description: "The shop's launch status, which is independent of holiday closures."
       properties:
         open:
           type: boolean
+          description: Whether the merchant has opened the shop.
       required:
       - open
     OpeningForm:
       type: object
+      description: The setting that opens or closes the shop.
       properties:
         open:
           type: boolean
+          description: Whether the merchant has opened the shop.
       required:
       - open
     OrderInvoices:
       type: object
+      description: An order's invoices and billing address.
       properties:
         addressChangeable:
           type: boolean
+          description: Whether the caller can set or update the billing address.
         billingAddress:
           $ref: "#/components/schemas/BillingAddress"
+          description: "The billing address, if one was set."
         invoices:
           type: array
+          description: "The invoices and credit notes, oldest first."
           items:
             $ref: "#/components/schemas/InvoiceView"
         pending:
           type: boolean
+          description: Whether another document is about to be issued.
       required:
       - addressChangeable
       - invoices
       - pending
     OrderView:
       type: object
+      description: An order.
       properties:
         addressChangedAt:
           type: string
           format: date-time
+          description: When the address or delivery instructions last changed after
+            payment.
         bought:
           type: array
+          description: All items that were paid for; present once any of them is cancelled
+            or refunded.
           items:
             $ref: "#/components/schemas/BoughtLine"
         boxId:
           type: string
           format: uuid
+          description: "The ID of the first order in the box, if orders ship together."
         cancellationMessage:
           type: string
+          description: The cancellation message from staff to the customer.
         cancellationNote:
           type: string
+          description: The internal cancellation note; staff only.
         conditions:
           $ref: "#/components/schemas/Conditions"
+          description: The conditions in force when the order was placed; may be absent
+            from the response that creates the order.
         confirmedAge:
           type: integer
           format: int32
+          description: "The minimum age that the customer confirmed, in years."
         contentsChangedAt:
           type: string
           format: date-time
+          description: "When items were removed from the paid order, which must then\
+            \ be repacked."
         couponCode:
           type: string
+          description: The order's coupon code.
         couponLapsed:
           type: boolean
+          description: True if the order has fallen below its coupon's minimum; otherwise
+            absent.
         customerId:
           type: string
           format: uuid
+          description: The customer ID; staff only.
         deliveryCost:
           type: integer
           format: int64
+          description: "The delivery cost, in minor units of the shop's currency."
         directPayment:
           $ref: "#/components/schemas/DirectPayment"
+          description: The offline payment details; present once payment at pick-up
+            or by bank transfer is selected.
         discount:
           type: integer
           format: int64
+          description: "The coupon discount, in minor units of the shop's currency."
         eventId:
           type: string
           format: uuid
+          description: The sale ID; absent for catalogue orders.
         fulfilment:
           $ref: "#/components/schemas/Fulfilment"
+          description: The pick-up or delivery choice.
         hold:
           type: string
+          description: "Why fulfilment is blocked. `REVIEW`: related to another customer's\
+            \ order. `IN_DOUBT`: flagged by reconciliation or the audit. `SHORT`:\
+            \ its stock was sold at the point of sale. `UNPAID`: its payment entry\
+            \ was voided."
           enum:
           - TEST_PAYMENT
           - DISPUTE
@@ -20958,36 +23340,51 @@ components:
         id:
           type: string
           format: uuid
+          description: The order ID.
         keptForBox:
           type: integer
           format: int64
+          description: "The amount withheld from a cancelled order to cover delivery\
+            \ of the rest of its box, in minor units of the shop's currency."
         lines:
           type: array
+          description: The current line items. An ended order keeps its last items.
           items:
             $ref: "#/components/schemas/LineView"
         minimumBottles:
           type: integer
           format: int32
+          description: The number of bottles that must remain if the customer cancels
+            items; absent if there is no minimum.
         packedAt:
           type: string
           format: date-time
+          description: "When the order was packed, which locks its address."
         paymentDueAt:
           type: string
           format: date-time
+          description: The payment deadline.
         pickup:
           $ref: "#/components/schemas/PickupView"
+          description: The pick-up deadline and handover details.
         pickupCode:
           type: string
+          description: "The code to present at the store, for an order that is ready\
+            \ or is paid at pick-up; visible only to the customer."
         placedAt:
           type: string
           format: date-time
+          description: When the order was placed.
         placedBy:
           type: string
+          description: The staff member who placed the order on the customer's behalf.
         position:
           type: integer
           format: int32
+          description: The position in the backorder queue.
         reason:
           type: string
+          description: Why the order ended without being fulfilled.
           enum:
           - STOCK_OUT
           - COUPON_REJECTED
@@ -21002,13 +23399,20 @@ components:
           - SOLD_AT_COUNTER
         refunded:
           type: boolean
+          description: True if the order was fully refunded after shipment or pick-up;
+            otherwise absent.
         replaces:
           type: string
           format: uuid
+          description: "The original order's ID, if this is a free replacement."
         shipment:
           $ref: "#/components/schemas/Shipment"
+          description: "The carrier and tracking details, once shipped."
         status:
           type: string
+          description: "The order status. `PENDING`: being processed. `RESERVED`:\
+            \ on backorder. `NOTPAYED`: awaiting payment. `PAYING`: payment in progress.\
+            \ `PREPARING`: paid. `SHIPPING`: shipped. `READY`: ready for pick-up."
           enum:
           - PENDING
           - RESERVED
@@ -21025,14 +23429,20 @@ components:
         subtotal:
           type: integer
           format: int64
+          description: "The item total before discount and delivery, in minor units\
+            \ of the shop's currency."
         termsVersion:
           type: string
+          description: "The version of the terms of sale shown to the customer, or\
+            \ otherwise in force at the time."
         total:
           type: integer
           format: int64
+          description: "The order total, in minor units of the shop's currency."
         updatedAt:
           type: string
           format: date-time
+          description: When the order last changed.
       required:
       - deliveryCost
       - discount
@@ -21045,9 +23455,12 @@ components:
       - updatedAt
     OrderWay:
       type: object
+      description: An available payment method.
       properties:
         way:
           type: string
+          description: "The payment method: online (`PROVIDER`), at pick-up, or by\
+            \ bank transfer."
           enum:
           - PROVIDER
           - AT_PICKUP
@@ -21055,33 +23468,47 @@ components:
         within:
           type: string
           format: duration
+          description: "The method's payment window, as an ISO 8601 duration; absent\
+            \ if the order's deadline is unchanged."
       required:
       - way
     OrderWays:
       type: object
+      description: An order's payment methods and bank transfer instructions.
       properties:
         account:
           $ref: "#/components/schemas/BankAccount"
+          description: The shop's bank account; present if bank transfer is offered
+            or selected.
         qrCode:
           $ref: "#/components/schemas/PaymentQrCode"
+          description: The payment QR code; present while the order awaits a euro
+            transfer to an IBAN.
         reference:
           type: string
+          description: The payment reference to quote; present if bank transfer is
+            offered or selected.
         ways:
           type: array
+          description: The available payment methods.
           items:
             $ref: "#/components/schemas/OrderWay"
       required:
       - ways
     OrderWebhook:
       type: object
+      description: The request body of a webhook.
       properties:
         data:
           $ref: "#/components/schemas/AboutOrder"
+          description: The event payload.
         timestamp:
           type: string
           format: date-time
+          description: When the event occurred.
         type:
           type: string
+          description: The event type.
           enum:
           - order.waiting
           - order.accepted
@@ -21097,61 +23524,82 @@ components:
       - type
     OwnAllocation:
       type: object
+      description: An allocation offered to the current customer. Top-level wine fields
+        describe the first item.
       properties:
         calledOff:
           type: string
+          description: The merchant's cancellation message; present only after cancellation.
         declined:
           type: boolean
+          description: Whether the customer declined the offer.
         endsAt:
           type: string
           format: date-time
+          description: When the sale ends.
         eventId:
           type: string
           format: uuid
+          description: The sale ID.
         given:
           type: integer
           format: int32
+          description: The units granted manually by staff.
         granted:
           type: integer
           format: int32
+          description: The requested units that were granted.
         items:
           type: array
+          description: The wines offered to the customer.
           items:
             $ref: "#/components/schemas/OwnItem"
         message:
           type: string
+          description: The merchant's offer message.
         minimumBottles:
           type: integer
           format: int32
+          description: "The minimum order size in bottles, if any."
         name:
           type: string
+          description: The allocation name.
         orders:
           type: array
+          description: The customer's orders from the allocation.
           items:
             $ref: "#/components/schemas/ShareOrder"
         price:
           type: integer
           format: int64
+          description: "The unit price, in minor units of the shop's currency."
         productId:
           type: string
           format: uuid
+          description: The product ID.
         quantity:
           type: integer
           format: int32
+          description: The units offered.
         status:
           type: string
+          description: The allocation status. `GRANTING` means that ordering has ended
+            but allocation requests may still be granted.
           enum:
           - OPEN
           - GRANTING
           - CLOSED
         story:
           $ref: "#/components/schemas/EventStory"
+          description: The sale's promotional text and image.
         taken:
           type: integer
           format: int32
+          description: The units ordered from the share.
         wished:
           type: integer
           format: int32
+          description: The additional units requested.
       required:
       - declined
       - endsAt
@@ -21168,28 +23616,38 @@ components:
       - wished
     OwnCoupon:
       type: object
+      description: A coupon owned by the current customer.
       properties:
         campaignId:
           type: string
           format: uuid
+          description: The campaign ID.
         code:
           type: string
+          description: The code to send as an order's `couponCode`.
         discount:
           $ref: "#/components/schemas/Discount"
+          description: The discount that a coupon gives.
         minimumSubtotal:
           type: integer
           format: int64
+          description: "The minimum order subtotal, in minor units of the shop's currency."
         used:
           type: boolean
+          description: Whether an order uses the coupon; an order that ends unpaid
+            releases it.
         usedByOrder:
           type: string
           format: uuid
+          description: "The ID of the order that uses the coupon, if any."
         validFrom:
           type: string
           format: date-time
+          description: The start of the validity period; absent if valid immediately.
         validUntil:
           type: string
           format: date-time
+          description: The end of the validity period.
       required:
       - campaignId
       - code
@@ -21199,32 +23657,43 @@ components:
       - validUntil
     OwnItem:
       type: object
+      description: The customer's share of one wine.
       properties:
         calledOff:
           type: string
+          description: The merchant's cancellation message; present only after cancellation.
         declined:
           type: boolean
+          description: Whether the customer declined the offer.
         given:
           type: integer
           format: int32
+          description: The units granted manually by staff.
         granted:
           type: integer
           format: int32
+          description: The requested units that were granted.
         orders:
           type: array
+          description: The customer's orders from the allocation.
           items:
             $ref: "#/components/schemas/ShareOrder"
         price:
           type: integer
           format: int64
+          description: "The unit price, in minor units of the shop's currency."
         productId:
           type: string
           format: uuid
+          description: The product ID.
         quantity:
           type: integer
           format: int32
+          description: The units offered.
         status:
           type: string
+          description: The wine's status. `GRANTING` means that ordering has ended
+            but allocation requests may still be granted.
           enum:
           - OPEN
           - GRANTING
@@ -21232,9 +23701,11 @@ components:
         taken:
           type: integer
           format: int32
+          description: The units ordered from the share.
         wished:
           type: integer
           format: int32
+          description: The additional units requested.
       required:
       - declined
       - given
@@ -21248,16 +23719,22 @@ components:
       - wished
     OwnTerm:
       type: object
+      description: A custom vocabulary term. It overrides any built-in term with the
+        same English name.
       properties:
         en:
           type: string
+          description: The name in English.
         fr:
           type: string
+          description: The name in French.
         id:
           type: string
           format: uuid
+          description: The term ID.
         kind:
           type: string
+          description: The term type.
           enum:
           - COUNTRY
           - REGION
@@ -21266,12 +23743,16 @@ components:
           - CRITIC
         ko:
           type: string
+          description: The name in Korean.
         others:
           type: array
+          description: The aliases accepted in input and search.
           items:
             type: string
         under:
           type: string
+          description: "The parent term, such as the enclosing region or a grape's\
+            \ canonical name."
       required:
       - en
       - id
@@ -21280,33 +23761,42 @@ components:
       - others
     OwnWish:
       type: object
+      description: The current customer's allocation request.
       properties:
         granted:
           type: integer
           format: int32
+          description: "The number of units granted, if any."
         orderId:
           type: string
           format: uuid
+          description: The ID of the most recent order placed for the request.
         quantity:
           type: integer
           format: int32
+          description: The number of units requested; 0 if there is no request.
       required:
       - quantity
     Page:
       type: object
+      description: Pagination details.
       properties:
         number:
           type: integer
           format: int32
+          description: The zero-based page number.
         size:
           type: integer
           format: int32
+          description: The maximum number of items per page.
         totalElements:
           type: integer
           format: int64
+          description: The total number of items.
         totalPages:
           type: integer
           format: int64
+          description: The total number of pages.
       required:
       - number
       - size
@@ -21314,442 +23804,553 @@ components:
       - totalPages
     PageOfAllocationView:
       type: object
+      description: One page of a paginated list.
       properties:
         content:
           type: array
+          description: The items on this page.
           items:
             $ref: "#/components/schemas/AllocationView"
         page:
           $ref: "#/components/schemas/Page"
+          description: The pagination details.
       required:
       - content
       - page
     PageOfAnnouncementView:
       type: object
+      description: One page of a paginated list.
       properties:
         content:
           type: array
+          description: The items on this page.
           items:
             $ref: "#/components/schemas/AnnouncementView"
         page:
           $ref: "#/components/schemas/Page"
+          description: The pagination details.
       required:
       - content
       - page
     PageOfApiKey:
       type: object
+      description: One page of a paginated list.
       properties:
         content:
           type: array
+          description: The items on this page.
           items:
             $ref: "#/components/schemas/ApiKey"
         page:
           $ref: "#/components/schemas/Page"
+          description: The pagination details.
       required:
       - content
       - page
     PageOfBankTransferView:
       type: object
+      description: One page of a paginated list.
       properties:
         content:
           type: array
+          description: The items on this page.
           items:
             $ref: "#/components/schemas/BankTransferView"
         page:
           $ref: "#/components/schemas/Page"
+          description: The pagination details.
       required:
       - content
       - page
     PageOfCampaign:
       type: object
+      description: One page of a paginated list.
       properties:
         content:
           type: array
+          description: The items on this page.
           items:
             $ref: "#/components/schemas/Campaign"
         page:
           $ref: "#/components/schemas/Page"
+          description: The pagination details.
       required:
       - content
       - page
     PageOfEventView:
       type: object
+      description: One page of a paginated list.
       properties:
         content:
           type: array
+          description: The items on this page.
           items:
             $ref: "#/components/schemas/EventView"
         page:
           $ref: "#/components/schemas/Page"
+          description: The pagination details.
       required:
       - content
       - page
     PageOfFinding:
       type: object
+      description: One page of a paginated list.
       properties:
         content:
           type: array
+          description: The items on this page.
           items:
             $ref: "#/components/schemas/Finding"
         page:
           $ref: "#/components/schemas/Page"
+          description: The pagination details.
       required:
       - content
       - page
     PageOfHolder:
       type: object
+      description: One page of a paginated list.
       properties:
         content:
           type: array
+          description: The items on this page.
           items:
             $ref: "#/components/schemas/Holder"
         page:
           $ref: "#/components/schemas/Page"
+          description: The pagination details.
       required:
       - content
       - page
     PageOfInvoiceView:
       type: object
+      description: One page of a paginated list.
       properties:
         content:
           type: array
+          description: The items on this page.
           items:
             $ref: "#/components/schemas/InvoiceView"
         page:
           $ref: "#/components/schemas/Page"
+          description: The pagination details.
       required:
       - content
       - page
     PageOfListed:
       type: object
+      description: One page of a paginated list.
       properties:
         content:
           type: array
+          description: The items on this page.
           items:
             $ref: "#/components/schemas/Listed"
         page:
           $ref: "#/components/schemas/Page"
+          description: The pagination details.
       required:
       - content
       - page
     PageOfListedCustomer:
       type: object
+      description: One page of a paginated list.
       properties:
         content:
           type: array
+          description: The items on this page.
           items:
             $ref: "#/components/schemas/ListedCustomer"
         page:
           $ref: "#/components/schemas/Page"
+          description: The pagination details.
       required:
       - content
       - page
     PageOfLoggedAction:
       type: object
+      description: One page of a paginated list.
       properties:
         content:
           type: array
+          description: The items on this page.
           items:
             $ref: "#/components/schemas/LoggedAction"
         page:
           $ref: "#/components/schemas/Page"
+          description: The pagination details.
       required:
       - content
       - page
     PageOfMailSummary:
       type: object
+      description: One page of a paginated list.
       properties:
         content:
           type: array
+          description: The items on this page.
           items:
             $ref: "#/components/schemas/MailSummary"
         page:
           $ref: "#/components/schemas/Page"
+          description: The pagination details.
       required:
       - content
       - page
     PageOfMissingTerm:
       type: object
+      description: One page of a paginated list.
       properties:
         content:
           type: array
+          description: The items on this page.
           items:
             $ref: "#/components/schemas/MissingTerm"
         page:
           $ref: "#/components/schemas/Page"
+          description: The pagination details.
       required:
       - content
       - page
     PageOfMovementView:
       type: object
+      description: One page of a paginated list.
       properties:
         content:
           type: array
+          description: The items on this page.
           items:
             $ref: "#/components/schemas/MovementView"
         page:
           $ref: "#/components/schemas/Page"
+          description: The pagination details.
       required:
       - content
       - page
     PageOfOfOrder:
       type: object
+      description: One page of a paginated list.
       properties:
         content:
           type: array
+          description: The items on this page.
           items:
             $ref: "#/components/schemas/OfOrder"
         page:
           $ref: "#/components/schemas/Page"
+          description: The pagination details.
       required:
       - content
       - page
     PageOfOrderView:
       type: object
+      description: One page of a paginated list.
       properties:
         content:
           type: array
+          description: The items on this page.
           items:
             $ref: "#/components/schemas/OrderView"
         page:
           $ref: "#/components/schemas/Page"
+          description: The pagination details.
       required:
       - content
       - page
     PageOfOwnCoupon:
       type: object
+      description: One page of a paginated list.
       properties:
         content:
           type: array
+          description: The items on this page.
           items:
             $ref: "#/components/schemas/OwnCoupon"
         page:
           $ref: "#/components/schemas/Page"
+          description: The pagination details.
       required:
       - content
       - page
     PageOfOwnTerm:
       type: object
+      description: One page of a paginated list.
       properties:
         content:
           type: array
+          description: The items on this page.
           items:
             $ref: "#/components/schemas/OwnTerm"
         page:
           $ref: "#/components/schemas/Page"
+          description: The pagination details.
       required:
       - content
       - page
     PageOfPastEntry:
       type: object
+      description: One page of a paginated list.
       properties:
         content:
           type: array
+          description: The items on this page.
           items:
             $ref: "#/components/schemas/PastEntry"
         page:
           $ref: "#/components/schemas/Page"
+          description: The pagination details.
       required:
       - content
       - page
     PageOfPriceChange:
       type: object
+      description: One page of a paginated list.
       properties:
         content:
           type: array
+          description: The items on this page.
           items:
             $ref: "#/components/schemas/PriceChange"
         page:
           $ref: "#/components/schemas/Page"
+          description: The pagination details.
       required:
       - content
       - page
     PageOfPriceChangeLine:
       type: object
+      description: One page of a paginated list.
       properties:
         content:
           type: array
+          description: The items on this page.
           items:
             $ref: "#/components/schemas/PriceChangeLine"
         page:
           $ref: "#/components/schemas/Page"
+          description: The pagination details.
       required:
       - content
       - page
     PageOfRefund:
       type: object
+      description: One page of a paginated list.
       properties:
         content:
           type: array
+          description: The items on this page.
           items:
             $ref: "#/components/schemas/Refund"
         page:
           $ref: "#/components/schemas/Page"
+          description: The pagination details.
       required:
       - content
       - page
     PageOfRelatedEntry:
       type: object
+      description: One page of a paginated list.
       properties:
         content:
           type: array
+          description: The items on this page.
           items:
             $ref: "#/components/schemas/RelatedEntry"
         page:
           $ref: "#/components/schemas/Page"
+          description: The pagination details.
       required:
       - content
       - page
     PageOfReplenishment:
       type: object
+      description: One page of a paginated list.
       properties:
         content:
           type: array
+          description: The items on this page.
           items:
             $ref: "#/components/schemas/Replenishment"
         page:
           $ref: "#/components/schemas/Page"
+          description: The pagination details.
       required:
       - content
       - page
     PageOfRoleChange:
       type: object
+      description: One page of a paginated list.
       properties:
         content:
           type: array
+          description: The items on this page.
           items:
             $ref: "#/components/schemas/RoleChange"
         page:
           $ref: "#/components/schemas/Page"
+          description: The pagination details.
       required:
       - content
       - page
     PageOfSagaView:
       type: object
+      description: One page of a paginated list.
       properties:
         content:
           type: array
+          description: The items on this page.
           items:
             $ref: "#/components/schemas/SagaView"
         page:
           $ref: "#/components/schemas/Page"
+          description: The pagination details.
       required:
       - content
       - page
     PageOfSecondPayment:
       type: object
+      description: One page of a paginated list.
       properties:
         content:
           type: array
+          description: The items on this page.
           items:
             $ref: "#/components/schemas/SecondPayment"
         page:
           $ref: "#/components/schemas/Page"
+          description: The pagination details.
       required:
       - content
       - page
     PageOfSettingsChange:
       type: object
+      description: One page of a paginated list.
       properties:
         content:
           type: array
+          description: The items on this page.
           items:
             $ref: "#/components/schemas/SettingsChange"
         page:
           $ref: "#/components/schemas/Page"
+          description: The pagination details.
       required:
       - content
       - page
     PageOfStaffMember:
       type: object
+      description: One page of a paginated list.
       properties:
         content:
           type: array
+          description: The items on this page.
           items:
             $ref: "#/components/schemas/StaffMember"
         page:
           $ref: "#/components/schemas/Page"
+          description: The pagination details.
       required:
       - content
       - page
     PageOfSuppression:
       type: object
+      description: One page of a paginated list.
       properties:
         content:
           type: array
+          description: The items on this page.
           items:
             $ref: "#/components/schemas/Suppression"
         page:
           $ref: "#/components/schemas/Page"
+          description: The pagination details.
       required:
       - content
       - page
     PageOfWebhookDelivery:
       type: object
+      description: One page of a paginated list.
       properties:
         content:
           type: array
+          description: The items on this page.
           items:
             $ref: "#/components/schemas/WebhookDelivery"
         page:
           $ref: "#/components/schemas/Page"
+          description: The pagination details.
       required:
       - content
       - page
     PageOfWinner:
       type: object
+      description: One page of a paginated list.
       properties:
         content:
           type: array
+          description: The items on this page.
           items:
             $ref: "#/components/schemas/Winner"
         page:
           $ref: "#/components/schemas/Page"
+          description: The pagination details.
       required:
       - content
       - page
     PageOfWish:
       type: object
+      description: One page of a paginated list.
       properties:
         content:
           type: array
+          description: The items on this page.
           items:
             $ref: "#/components/schemas/Wish"
         page:
           $ref: "#/components/schemas/Page"
+          description: The pagination details.
       required:
       - content
       - page
     PageOfWithdrawal:
       type: object
+      description: One page of a paginated list.
       properties:
         content:
           type: array
+          description: The items on this page.
           items:
             $ref: "#/components/schemas/Withdrawal"
         page:
           $ref: "#/components/schemas/Page"
+          description: The pagination details.
       required:
       - content
       - page
     PaidOrders:
       type: object
+      description: Counts of paid orders awaiting fulfilment. Each order counts once.
       properties:
         oldestPaidAt:
           type: string
           format: date-time
+          description: The earliest payment time among the orders to pack.
         onHold:
           type: integer
           format: int64
+          description: The number of orders on hold.
         packed:
           type: integer
           format: int64
+          description: The number of packed orders.
         ready:
           type: integer
           format: int64
+          description: The number of orders ready for pick-up.
         toPack:
           type: integer
           format: int64
+          description: The number of orders to pack.
       required:
       - onHold
       - packed
@@ -21757,50 +24358,69 @@ components:
       - toPack
     Parcel:
       type: object
+      description: One parcel of a shipment.
       properties:
         trackingNumber:
           type: string
+          description: The carrier's tracking number.
         trackingUrl:
           type: string
+          description: The URL of the tracking page; absent if the carrier is unknown.
       required:
       - trackingNumber
     Participation:
       type: object
+      description: "A customer's activity in a sale, and its outcome."
       properties:
         attempts:
           type: array
+          description: "The entry attempts that did not result in an order, oldest\
+            \ first."
           items:
             $ref: "#/components/schemas/Attempt"
         calledOff:
           type: string
+          description: The merchant's cancellation message; present only after cancellation.
         endsAt:
           type: string
           format: date-time
+          description: When the sale ends.
         eventId:
           type: string
           format: uuid
+          description: The sale ID.
         granted:
           type: integer
           format: int32
+          description: The requested units that were granted; their orders are included
+            in `orders`.
         isOver:
           type: boolean
+          description: Whether the sale has stopped selling and automatically granting
+            units.
         name:
           type: string
+          description: The sale name.
         opensAt:
           type: string
           format: date-time
+          description: When the sale opens.
         orders:
           type: array
+          description: "The customer's orders in the sale, oldest first."
           items:
             $ref: "#/components/schemas/OrderView"
         quantity:
           type: integer
           format: int32
+          description: "The total units in the sale, across all wines."
         share:
           $ref: "#/components/schemas/OfferedShare"
+          description: The customer's share; allocations only.
         wished:
           type: integer
           format: int32
+          description: The units requested beyond the purchase limit or share.
       required:
       - attempts
       - endsAt
@@ -21814,20 +24434,26 @@ components:
       - wished
     Passkey:
       type: object
+      description: A registered passkey.
       properties:
         createdAt:
           type: string
           format: date-time
+          description: The creation time.
         credentialId:
           type: string
+          description: "The WebAuthn credential ID, in base64url."
         id:
           type: string
           format: uuid
+          description: The passkey ID.
         lastUsedAt:
           type: string
           format: date-time
+          description: When the passkey was last used; absent if never.
         name:
           type: string
+          description: The display name.
       required:
       - createdAt
       - credentialId
@@ -21835,34 +24461,41 @@ components:
       - name
     PasskeyAssertion:
       type: object
+      description: "A passkey assertion, from `navigator.credentials.get`."
       properties:
         authenticatorData:
           type: string
+          description: "The authenticator data, in base64url."
           maxLength: 1024
           minLength: 1
           pattern: ^\s*\S
         challenge:
           type: string
+          description: "The challenge issued by the server; valid once, for 10 minutes."
           maxLength: 200
           minLength: 1
           pattern: ^\s*\S
         clientDataJSON:
           type: string
+          description: "The WebAuthn client data, in base64url."
           maxLength: 2048
           minLength: 1
           pattern: ^\s*\S
         credentialId:
           type: string
+          description: "The credential ID, in base64url."
           maxLength: 1364
           minLength: 1
           pattern: "^(?:[A-Za-z0-9_-]*)$"
         signature:
           type: string
+          description: "The assertion signature, in base64url."
           maxLength: 1024
           minLength: 1
           pattern: ^\s*\S
         userHandle:
           type: string
+          description: "The user handle, in base64url."
           maxLength: 86
           minLength: 1
           pattern: ^\s*\S
@@ -21875,28 +24508,36 @@ components:
       - userHandle
     PasskeyChallenge:
       type: object
+      description: The WebAuthn options for a passkey login.
       properties:
         challenge:
           type: string
+          description: "The challenge issued by the server; valid once, for 10 minutes."
         rpId:
           type: string
+          description: The WebAuthn relying party ID.
       required:
       - challenge
       - rpId
     PasskeyOptions:
       type: object
+      description: The WebAuthn options for registering a passkey.
       properties:
         algorithms:
           type: array
+          description: The accepted COSE algorithm identifiers.
           items:
             type: integer
             format: int64
         challenge:
           type: string
+          description: "The challenge issued by the server; valid once, for 10 minutes."
         rpId:
           type: string
+          description: The WebAuthn relying party ID.
         userHandle:
           type: string
+          description: "The WebAuthn user handle, in base64url."
       required:
       - algorithms
       - challenge
@@ -21904,42 +24545,52 @@ components:
       - userHandle
     PasskeyProof:
       type: object
+      description: The credentials required to register a passkey.
       properties:
         code:
           type: string
           format: password
+          description: "The two-factor authentication code, if enabled for the account."
         password:
           type: string
           format: password
+          description: The current password; omitted by passwordless users.
           maxLength: 128
           minLength: 1
     PasskeyRemoval:
       type: object
+      description: A request to delete a passkey.
       properties:
         password:
           type: string
           format: password
+          description: The current password; omitted by passwordless users.
           maxLength: 128
           minLength: 1
     Password:
       type: object
+      description: A request to set up two-factor authentication.
       properties:
         password:
           type: string
           format: password
+          description: The current password.
           maxLength: 128
           minLength: 1
       required:
       - password
     PasswordAndCode:
       type: object
+      description: A request to disable two-factor authentication.
       properties:
         code:
           type: string
           format: password
+          description: The two-factor authentication code.
         password:
           type: string
           format: password
+          description: The current password.
           maxLength: 128
           minLength: 1
       required:
@@ -21947,24 +24598,31 @@ components:
       - password
     PastEntry:
       type: object
+      description: A recorded entry attempt in a release.
       properties:
         at:
           type: string
           format: date-time
+          description: The time of the attempt.
         customerId:
           type: string
           format: uuid
+          description: The customer ID.
         id:
           type: string
           format: uuid
+          description: The entry ID.
         number:
           type: integer
           format: int64
+          description: "The admission sequence number, starting at 1."
         orderId:
           type: string
           format: uuid
+          description: "The resulting order's ID, if any."
         outcome:
           type: string
+          description: The entry outcome. Newer versions may add values.
       required:
       - at
       - customerId
@@ -21972,27 +24630,35 @@ components:
       - outcome
     PaymentQrCode:
       type: object
+      description: An EPC QR code for a bank transfer.
       properties:
         amount:
           type: integer
           format: int64
+          description: "The encoded amount, in minor units of the shop's currency."
         image:
           type: string
+          description: "The SVG image, as a data URI."
       required:
       - amount
       - image
     PaymentRequest:
       type: object
+      description: A request to pay an order online.
       properties:
         method:
           type: string
+          description: The payment type.
           enum:
           - CARD
         shownTotal:
           type: integer
           format: int64
+          description: "The total that the customer agreed to, in minor units of the\
+            \ shop's currency."
         token:
           type: string
+          description: The payment token issued by the provider.
           maxLength: 2000
           minLength: 1
           pattern: ^\s*\S
@@ -22001,30 +24667,39 @@ components:
       - token
     PaymentSession:
       type: object
+      description: A checkout session with the payment provider.
       properties:
         amount:
           type: integer
           format: int64
+          description: "The amount to charge, in minor units of the shop's currency."
         parameters:
           type: object
           additionalProperties:
             type: string
+          description: "The parameters for the provider's checkout script, if it uses\
+            \ one."
         url:
           type: string
           format: uri
+          description: The payment page to redirect the browser to.
       required:
       - amount
       - url
     PaymentWebhook:
       type: object
+      description: The request body of a webhook.
       properties:
         data:
           $ref: "#/components/schemas/AboutMoney"
+          description: The event payload.
         timestamp:
           type: string
           format: date-time
+          description: When the event occurred.
         type:
           type: string
+          description: The event type.
           enum:
           - payment.completed
           - payment.disputed
@@ -22035,19 +24710,25 @@ components:
       - type
     Pending:
       type: object
+      description: A saga command that is awaiting its reply.
       properties:
         attempts:
           type: integer
           format: int32
+          description: The number of times sent; 0 if the saga was paused before the
+            first attempt.
         commandId:
           type: string
+          description: The command ID.
         direction:
           type: string
+          description: Whether the command executes or compensates the step.
           enum:
           - FORWARD
           - COMPENSATE
         step:
           type: string
+          description: The saga step name.
       required:
       - attempts
       - commandId
@@ -22055,16 +24736,21 @@ components:
       - step
     PickupForm:
       type: object
+      description: The pick-up settings to save.
       properties:
         collectWithin:
           type: string
           format: duration
+          description: "How long an order awaits pick-up before it is cancelled, as\
+            \ an ISO 8601 duration."
           x-maximum: PT2160H
           x-minimum: PT24H
         offered:
           type: boolean
+          description: Whether pick-up is offered.
         stores:
           type: array
+          description: All pick-up locations; omitted stores are removed.
           items:
             $ref: "#/components/schemas/StoreForm"
           maxItems: 30
@@ -22075,18 +24761,25 @@ components:
       - stores
     PickupOffer:
       type: object
+      description: The pick-up settings.
       properties:
         collectWithin:
           type: string
           format: duration
+          description: "How long an order awaits pick-up before it is cancelled, as\
+            \ an ISO 8601 duration."
         offered:
           type: boolean
+          description: Whether pick-up is offered.
         removedStores:
           type: array
+          description: "The removed locations, retained because earlier orders refer\
+            \ to them."
           items:
             $ref: "#/components/schemas/PickupStore"
         stores:
           type: array
+          description: The pick-up locations; the first is the default.
           items:
             $ref: "#/components/schemas/PickupStore"
       required:
@@ -22096,20 +24789,28 @@ components:
       - stores
     PickupStore:
       type: object
+      description: A pick-up location.
       properties:
         address:
           $ref: "#/components/schemas/Translations"
+          description: The store address.
         closed:
           type: boolean
+          description: Whether the store is closed to new orders; existing orders
+            can still be picked up.
         hours:
           $ref: "#/components/schemas/Translations"
+          description: The opening hours.
         id:
           type: string
           format: uuid
+          description: The store ID.
         licence:
           type: string
+          description: The store's alcohol licence number.
         name:
           $ref: "#/components/schemas/Translations"
+          description: The store name.
       required:
       - address
       - closed
@@ -22119,53 +24820,71 @@ components:
       - name
     PickupView:
       type: object
+      description: An order's pick-up details.
       properties:
         collectBy:
           type: string
           format: date-time
+          description: The pick-up deadline.
         collectedAt:
           type: string
           format: date-time
+          description: When the order was collected.
         handedOverBy:
           type: string
+          description: The staff member who checked the customer's identity document.
         storeId:
           type: string
           format: uuid
+          description: The pick-up store ID.
       required:
       - collectBy
       - storeId
     Place:
       type: object
+      description: The store where an order is ready for pick-up.
       properties:
         storeId:
           type: string
           format: uuid
+          description: The pick-up store ID.
     PlacePreview:
       type: object
+      description: The delivery zone that matches a test destination.
       properties:
         valid:
           type: boolean
+          description: Whether the postal code is valid in a customer's address.
         zone:
           type: integer
           format: int32
+          description: The index of the matching zone; absent if an order would be
+            rejected.
       required:
       - valid
     PoolAudit:
       type: object
+      description: A comparison of one pool item's counts in Redis and PostgreSQL.
       properties:
         database:
           $ref: "#/components/schemas/Side"
+          description: The counts in PostgreSQL.
         drift:
           type: integer
           format: int64
+          description: "The number of units by which the two stores differ, or by\
+            \ which the Redis counts do not add up."
         poolId:
           type: string
           format: uuid
+          description: The pool ID.
         quantity:
           type: integer
           format: int64
+          description: The total number of units.
         redis:
           $ref: "#/components/schemas/Side"
+          description: The counts in Redis.
       required:
       - database
       - drift
@@ -22174,23 +24893,29 @@ components:
       - redis
     PoolSecond:
       type: object
+      description: The request counts for one second.
       properties:
         at:
           type: string
           format: date-time
+          description: The start of the second.
         counts:
           type: object
           additionalProperties:
             type: integer
             format: int64
+          description: "The counts by code, as in `totals`."
       required:
       - at
       - counts
     PoolStatistics:
       type: object
+      description: The request statistics of a release or coupon campaign.
       properties:
         series:
           type: array
+          description: "The per-second counts in chronological order, omitting seconds\
+            \ without activity."
           items:
             $ref: "#/components/schemas/PoolSecond"
         totals:
@@ -22198,24 +24923,32 @@ components:
           additionalProperties:
             type: integer
             format: int64
+          description: "The counts by code: `requests`, `admitted`, `soldOut`, `duplicates`,\
+            \ `waiting`, `queued`, and codes specific to releases or campaigns."
       required:
       - series
       - totals
     PostalCodeRange:
       type: object
+      description: An inclusive range of postal code prefixes.
       properties:
         first:
           type: string
+          description: The first prefix.
         last:
           type: string
+          description: The last prefix; equal to `first` for a single prefix.
       required:
       - first
       - last
     PostalCodeReading:
       type: object
+      description: A parsed postal code pattern.
       properties:
         level:
           type: string
+          description: "The pattern type: a prefix, or a UK postcode area, district\
+            \ or sector; absent if the pattern is invalid."
           enum:
           - PREFIX
           - AREA
@@ -22223,15 +24956,19 @@ components:
           - SECTOR
         range:
           $ref: "#/components/schemas/PostalCodeRange"
+          description: The range of codes covered; absent if the pattern is invalid.
         typed:
           type: string
+          description: The pattern as entered.
       required:
       - typed
     PreviewView:
       type: object
+      description: The result of a dry run of an operator action on a saga.
       properties:
         action:
           type: string
+          description: The previewed action.
           enum:
           - RETRY
           - CANCEL
@@ -22240,12 +24977,16 @@ components:
         orderId:
           type: string
           format: uuid
+          description: The order ID.
         paused:
           type: boolean
+          description: Whether the saga would be paused.
         pendingCommand:
           $ref: "#/components/schemas/Pending"
+          description: The command that would be pending.
         reason:
           type: string
+          description: "The cancellation reason, if any."
           enum:
           - STOCK_OUT
           - COUPON_REJECTED
@@ -22260,10 +25001,12 @@ components:
           - SOLD_AT_COUNTER
         sends:
           type: array
+          description: The messages that would be sent immediately.
           items:
             $ref: "#/components/schemas/MessageView"
         state:
           type: string
+          description: The resulting saga state.
           enum:
           - ORDER_PENDING
           - CHECK_COUPON
@@ -22279,11 +25022,13 @@ components:
           - ORDER_CANCELED
         undoesThen:
           type: array
+          description: The steps that would be compensated after that.
           items:
             type: string
         version:
           type: integer
           format: int64
+          description: The saga's version.
       required:
       - action
       - orderId
@@ -22294,33 +25039,44 @@ components:
       - version
     PriceChange:
       type: object
+      description: A bulk price change.
       properties:
         appliedAt:
           type: string
           format: date-time
+          description: When the change was applied.
         appliedBy:
           type: string
+          description: The staff member who applied it.
         changed:
           type: integer
           format: int32
+          description: "The number of prices changed, or that a preview would change."
         createdAt:
           type: string
           format: date-time
+          description: The creation time.
         createdBy:
           type: string
+          description: The staff member who created the preview.
         id:
           type: string
           format: uuid
+          description: The price change ID.
         kept:
           type: integer
           format: int32
+          description: The number of prices that an undo could not restore.
         leftOut:
           type: integer
           format: int32
+          description: The number of products skipped.
         rule:
           $ref: "#/components/schemas/PriceRule"
+          description: The pricing rule.
         status:
           type: string
+          description: The price change status.
           enum:
           - PREVIEW
           - APPLIED
@@ -22328,11 +25084,14 @@ components:
         undone:
           type: integer
           format: int32
+          description: The number of prices restored by an undo.
         undoneAt:
           type: string
           format: date-time
+          description: When the change was undone.
         undoneBy:
           type: string
+          description: The staff member who undid it.
       required:
       - changed
       - createdAt
@@ -22345,20 +25104,28 @@ components:
       - undone
     PriceChangeLine:
       type: object
+      description: The effect of a bulk price change on one product.
       properties:
         currentPrice:
           type: integer
           format: int64
+          description: "The current price, in minor units of the shop's currency;\
+            \ absent if the product was deleted."
         inSale:
           type: boolean
+          description: Whether the product is in a scheduled or open sale.
         newPrice:
           type: integer
           format: int64
+          description: "The new price, in minor units of the shop's currency; absent\
+            \ if the rule yields none."
         oldPrice:
           type: integer
           format: int64
+          description: "The price at preview time, in minor units of the shop's currency."
         outcome:
           type: string
+          description: The result for this product.
           enum:
           - PLANNED
           - UNCHANGED
@@ -22371,14 +25138,17 @@ components:
         productId:
           type: string
           format: uuid
+          description: The product ID.
         status:
           type: string
+          description: The product status; absent if the product was deleted.
           enum:
           - DRAFT
           - PUBLISHED
           - ARCHIVED
         title:
           $ref: "#/components/schemas/LocalizedText"
+          description: The product title at preview time.
       required:
       - inSale
       - oldPrice
@@ -22387,200 +25157,272 @@ components:
       - title
     PriceRule:
       type: object
+      description: The rule that calculates new prices from old ones.
       properties:
         amount:
           type: integer
           format: int64
+          description: "The fixed change to use instead of `percent`, in minor units\
+            \ of the shop's currency; negative to lower prices."
           maximum: 1000000000
           minimum: -1000000000
         ending:
           type: integer
           format: int64
+          description: "The price ending, in minor units: 90 with a `roundTo` of 100\
+            \ gives prices such as 24.90; defaults to 0."
           maximum: 1000000
           minimum: 0
         perBottle:
           type: boolean
+          description: Whether `amount` applies to each bottle in a case; defaults
+            to true.
         percent:
           type: number
+          description: The change in percent; negative to lower prices.
           maximum: 1000
           minimum: -99.99
         roundTo:
           type: integer
           format: int64
+          description: "The rounding increment, in minor units of the shop's currency;\
+            \ defaults to 1."
           maximum: 1000000
           minimum: 1
     Problem:
       type: object
+      description: "An error response: RFC 9457 problem details."
       properties:
         code:
           type: string
+          description: "The stable, machine-readable problem code."
         detail:
           type: string
+          description: An explanation of this occurrence.
         errors:
           type: array
+          description: "The validation errors, by field."
           items:
             type: object
             properties:
               field:
                 type: string
+                description: The path of the invalid field.
               message:
                 type: string
+                description: What is wrong with its value.
         instance:
           type: string
+          description: The request path.
         status:
           type: integer
+          description: The HTTP status code.
         title:
           type: string
+          description: A short summary of the problem type.
         type:
           type: string
+          description: A URI that identifies the problem type.
       required:
       - code
       - status
     Product:
       type: object
+      description: A catalogue product. Fields without a value are `null` rather than
+        absent.
       properties:
         abv:
           type:
           - number
           - "null"
+          description: "The alcohol by volume, in percent."
         advertised:
           type: boolean
+          description: Whether the product is being advertised; false while advertising
+            is suspended.
         allergens:
           type:
           - string
           - "null"
+          description: The allergen statement from the label.
         allergensFr:
           type:
           - string
           - "null"
+          description: The `allergens` in French.
         allergensKo:
           type:
           - string
           - "null"
+          description: The `allergens` in Korean.
         available:
           type: integer
           format: int32
+          description: The number of units that can be ordered now.
         barcode:
           type:
           - string
           - "null"
+          description: The barcode (GTIN) of the bottle or case; vintages may share
+            one.
         bottleMl:
           type: integer
           format: int32
+          description: "The bottle size, in millilitres; 750 for a new product by\
+            \ default."
         carbohydrate:
           type:
           - number
           - "null"
+          description: "The carbohydrate per 100 ml, in grams."
         country:
           type: string
+          description: The country of origin.
         description:
           type:
           - string
           - "null"
+          description: The product description.
         descriptionFr:
           type:
           - string
           - "null"
+          description: The `description` in French.
         descriptionKo:
           type:
           - string
           - "null"
+          description: The `description` in Korean.
         energyKcal:
           type:
           - integer
           - "null"
           format: int32
+          description: "The energy per 100 ml, in kilocalories."
         energyKj:
           type:
           - integer
           - "null"
           format: int32
+          description: "The energy per 100 ml, in kilojoules."
         featured:
           type: boolean
+          description: Whether the product is listed first on the home page.
         forSale:
           type: boolean
+          description: Whether the product is published and accepts catalogue orders.
         grapes:
           type: array
+          description: The grape varieties; empty if unknown. Requests may send a
+            single name instead of a list.
           items:
             type: string
         id:
           type: string
           format: uuid
+          description: The product ID.
         ingredients:
           type:
           - string
           - "null"
+          description: The ingredient list.
         ingredientsFr:
           type:
           - string
           - "null"
+          description: The `ingredients` in French.
         ingredientsKo:
           type:
           - string
           - "null"
+          description: The `ingredients` in Korean.
         localized:
           $ref: "#/components/schemas/Localized"
+          description: "The translated country, region, grapes, food pairings and\
+            \ critics."
         lwin:
           type:
           - string
           - "null"
+          description: "The Liv-ex Wine Identification Number (LWIN), with 7, 11,\
+            \ 16 or 18 digits."
         name:
           type: string
+          description: The wine name.
         nameFr:
           type:
           - string
           - "null"
+          description: The `name` in French.
         nameKo:
           type:
           - string
           - "null"
+          description: The `name` in Korean.
         nonVintage:
           type: boolean
+          description: Whether the wine is a blend of several years.
         packSize:
           type: integer
           format: int32
+          description: The number of bottles sold as one unit; 1 for a new product
+            by default.
         pairings:
           type: array
+          description: The food pairings.
           items:
             type: string
         photo:
           type:
           - string
           - "null"
+          description: The URL of the main photo.
         photos:
           type: array
+          description: "The URLs of all photos, starting with `photo`."
           items:
             type: string
         price:
           type: integer
           format: int64
+          description: "The price of one bottle or pack, in minor units of the shop's\
+            \ currency."
         priceBefore:
           type:
           - integer
           - "null"
           format: int64
+          description: "The lowest price in the weeks before a recent price cut, in\
+            \ minor units of the shop's currency."
         producer:
           type: string
+          description: The producer name.
         producerFr:
           type:
           - string
           - "null"
+          description: The `producer` in French.
         producerKo:
           type:
           - string
           - "null"
+          description: The `producer` in Korean.
         region:
           type: string
+          description: "The region, with its parts separated by commas; empty if unknown."
         scores:
           type: array
+          description: The critic scores.
           items:
             $ref: "#/components/schemas/Score"
         sku:
           type:
           - string
           - "null"
+          description: The merchant's unique stock keeping unit (SKU).
         status:
           type: string
+          description: The publication status; `PUBLISHED` for a new product by default.
           enum:
           - DRAFT
           - PUBLISHED
@@ -22589,26 +25431,35 @@ components:
           type:
           - number
           - "null"
+          description: "The sugars per 100 ml, in grams."
         tastingNote:
           type:
           - string
           - "null"
+          description: The tasting note.
         tastingNoteFr:
           type:
           - string
           - "null"
+          description: The `tastingNote` in French.
         tastingNoteKo:
           type:
           - string
           - "null"
+          description: The `tastingNote` in Korean.
         title:
           type: string
+          description: "The display title: producer, name, vintage, and the size unless\
+            \ it is one 750 ml bottle."
         titleFr:
           type: string
+          description: The `title` in French.
         titleKo:
           type: string
+          description: The `title` in Korean.
         type:
           type: string
+          description: The wine type.
           enum:
           - RED
           - WHITE
@@ -22621,9 +25472,11 @@ components:
           - integer
           - "null"
           format: int32
+          description: The vintage year.
         waiting:
           type: integer
           format: int32
+          description: The number of backorders.
       required:
       - abv
       - advertised
@@ -22671,44 +25524,59 @@ components:
       - waiting
     ProductChange:
       type: object
+      description: A JSON Merge Patch (RFC 7396) of a product. Omitted fields are
+        unchanged.
       properties:
         abv:
           type:
           - number
           - "null"
+          description: "The alcohol by volume, in percent."
         adManagerEmail:
           type:
           - string
           - "null"
+          description: The email address notified when advertising should be suspended
+            or resumed.
         advertised:
           type: boolean
+          description: Whether the product is being advertised.
         allergens:
           type:
           - string
           - "null"
+          description: The allergen statement from the label.
         allergensFr:
           type:
           - string
           - "null"
+          description: The `allergens` in French.
         allergensKo:
           type:
           - string
           - "null"
+          description: The `allergens` in Korean.
         barcode:
           type:
           - string
           - "null"
+          description: The barcode (GTIN) of the bottle or case; vintages may share
+            one.
         bottleMl:
           type: integer
           format: int32
+          description: "The bottle size, in millilitres; 750 for a new product by\
+            \ default."
           maximum: 30000
           minimum: 20
         carbohydrate:
           type:
           - number
           - "null"
+          description: "The carbohydrate per 100 ml, in grams."
         country:
           type: string
+          description: The country of origin.
           maxLength: 100
           minLength: 0
           pattern: "^(?:[\\s\\S]*\\S[\\s\\S]*)$"
@@ -22716,30 +25584,40 @@ components:
           type:
           - string
           - "null"
+          description: The product description.
         descriptionFr:
           type:
           - string
           - "null"
+          description: The `description` in French.
         descriptionKo:
           type:
           - string
           - "null"
+          description: The `description` in Korean.
         energyKcal:
           type:
           - integer
           - "null"
           format: int32
+          description: "The energy per 100 ml, in kilocalories."
         energyKj:
           type:
           - integer
           - "null"
           format: int32
+          description: "The energy per 100 ml, in kilojoules."
         featured:
           type: boolean
+          description: Whether the product is listed first on the home page.
         forSale:
           type: boolean
+          description: Whether the product accepts orders while published; defaults
+            to true.
         grapes:
           type: array
+          description: The grape varieties; empty if unknown. Requests may send a
+            single name instead of a list.
           items:
             type: string
             maxLength: 60
@@ -22752,20 +25630,26 @@ components:
           type:
           - string
           - "null"
+          description: The ingredient list.
         ingredientsFr:
           type:
           - string
           - "null"
+          description: The `ingredients` in French.
         ingredientsKo:
           type:
           - string
           - "null"
+          description: The `ingredients` in Korean.
         lwin:
           type:
           - string
           - "null"
+          description: "The Liv-ex Wine Identification Number (LWIN), with 7, 11,\
+            \ 16 or 18 digits."
         name:
           type: string
+          description: The wine name.
           maxLength: 200
           minLength: 0
           pattern: "^(?:[\\s\\S]*\\S[\\s\\S]*)$"
@@ -22773,19 +25657,25 @@ components:
           type:
           - string
           - "null"
+          description: The `name` in French.
         nameKo:
           type:
           - string
           - "null"
+          description: The `name` in Korean.
         nonVintage:
           type: boolean
+          description: Whether the wine is a blend of several years.
         packSize:
           type: integer
           format: int32
+          description: The number of bottles sold as one unit; 1 for a new product
+            by default.
           maximum: 99
           minimum: 1
         pairings:
           type: array
+          description: The food pairings.
           items:
             type: string
             maxLength: 60
@@ -22797,6 +25687,8 @@ components:
         price:
           type: integer
           format: int64
+          description: "The price of one bottle or pack, in minor units of the shop's\
+            \ currency."
           maximum: 1000000000
           minimum: 1
         priceBefore:
@@ -22804,8 +25696,10 @@ components:
           - integer
           - "null"
           format: int64
+          description: "Accepts only `null`, which stops showing a price cut."
         producer:
           type: string
+          description: The producer name.
           maxLength: 200
           minLength: 0
           pattern: "^(?:[\\s\\S]*\\S[\\s\\S]*)$"
@@ -22813,26 +25707,34 @@ components:
           type:
           - string
           - "null"
+          description: The `producer` in French.
         producerKo:
           type:
           - string
           - "null"
+          description: The `producer` in Korean.
         region:
           type:
           - string
           - "null"
+          description: "The region, with its parts separated by commas; empty if unknown."
         reorderPoint:
           type:
           - integer
           - "null"
           format: int32
+          description: The number of available units at or below which the product
+            is reordered.
         reorderQuantity:
           type:
           - integer
           - "null"
           format: int32
+          description: "The number of units per supplier order; without it, the product\
+            \ is not reordered."
         scores:
           type: array
+          description: The critic scores.
           items:
             $ref: "#/components/schemas/Score"
           maxItems: 10
@@ -22842,8 +25744,10 @@ components:
           type:
           - string
           - "null"
+          description: The merchant's unique stock keeping unit (SKU).
         status:
           type: string
+          description: The publication status; `PUBLISHED` for a new product by default.
           enum:
           - DRAFT
           - PUBLISHED
@@ -22852,24 +25756,30 @@ components:
           type:
           - string
           - "null"
+          description: The email address notified when replenishment fails.
         sugars:
           type:
           - number
           - "null"
+          description: "The sugars per 100 ml, in grams."
         tastingNote:
           type:
           - string
           - "null"
+          description: The tasting note.
         tastingNoteFr:
           type:
           - string
           - "null"
+          description: The `tastingNote` in French.
         tastingNoteKo:
           type:
           - string
           - "null"
+          description: The `tastingNote` in Korean.
         type:
           type: string
+          description: The wine type.
           enum:
           - RED
           - WHITE
@@ -22882,13 +25792,17 @@ components:
           - integer
           - "null"
           format: int32
+          description: The vintage year.
     ProductsChange:
       type: object
+      description: A bulk product update.
       properties:
         change:
           $ref: "#/components/schemas/ProductChange"
+          description: The fields to update on every product.
         ids:
           type: array
+          description: The product IDs.
           items:
             type: string
             format: uuid
@@ -22899,46 +25813,61 @@ components:
       - ids
     Profile:
       type: object
+      description: A user profile.
       properties:
         adult:
           type: boolean
+          description: Whether the user has passed age verification.
         advertisingConsentAt:
           type: string
           format: date-time
+          description: When the user consented to marketing; absent without consent.
         createdAt:
           type: string
           format: date-time
+          description: The creation time.
         email:
           type: string
+          description: The email address.
         emailConfirmed:
           type: boolean
+          description: Whether the email address is confirmed.
         grade:
           type: string
+          description: The membership grade.
           enum:
           - STANDARD
           - VIP
         groups:
           type: array
+          description: The IDs of the user's customer groups; absent if there are
+            none.
           items:
             type: string
             format: uuid
         id:
           type: string
           format: uuid
+          description: The user ID.
         locale:
           type: string
+          description: The preferred language.
           enum:
           - ko
           - en
           - fr
         localeIsDefault:
           type: boolean
+          description: True if the user has never chosen a language; otherwise absent.
         name:
           type: string
+          description: The user's name.
         passwordless:
           type: boolean
+          description: True if the user has no password; otherwise absent.
         role:
           type: string
+          description: The user's role.
           enum:
           - CUSTOMER
           - CELLAR
@@ -22947,6 +25876,8 @@ components:
           - ADMIN
         unclaimed:
           type: boolean
+          description: True if the account was imported and has not been claimed;
+            otherwise absent.
       required:
       - adult
       - createdAt
@@ -22959,14 +25890,17 @@ components:
       - role
     ProviderCode:
       type: object
+      description: The callback parameters of a provider login.
       properties:
         code:
           type: string
+          description: The OAuth authorisation code.
           maxLength: 4096
           minLength: 1
           pattern: ^\s*\S
         state:
           type: string
+          description: The OAuth state value.
           maxLength: 256
           minLength: 1
           pattern: ^\s*\S
@@ -22975,27 +25909,36 @@ components:
       - state
     ProviderLink:
       type: object
+      description: A login provider linked to an account.
       properties:
         linkedAt:
           type: string
           format: date-time
+          description: When the provider was linked.
         provider:
           type: string
+          description: The provider ID.
         subject:
           type: string
+          description: The user's ID at the provider.
       required:
       - linkedAt
       - provider
       - subject
     ProviderLogin:
       type: object
+      description: The result of a provider login.
       properties:
         email:
           type: string
+          description: "The email address from the provider, to prefill the next form."
         name:
           type: string
+          description: "The name from the provider, to prefill the next form."
         outcome:
           type: string
+          description: "The result: `LOGGED_IN`, `ADDRESS_KNOWN` if an existing account\
+            \ can be linked, or `UNKNOWN`."
           enum:
           - LOGGED_IN
           - ADDRESS_KNOWN
@@ -23004,28 +25947,35 @@ components:
       - outcome
     ProviderPage:
       type: object
+      description: The redirect that starts a provider login.
       properties:
         url:
           type: string
+          description: The provider's authorisation URL.
       required:
       - url
     ProviderSignUp:
       type: object
+      description: A request to create an account from a provider login.
       properties:
         advertising:
           type: boolean
+          description: Whether the user opted in to marketing emails.
         email:
           type: string
           format: email
+          description: The email address.
           maxLength: 254
         locale:
           type: string
+          description: The preferred language.
           enum:
           - ko
           - en
           - fr
         name:
           type: string
+          description: The user's name.
           maxLength: 100
           minLength: 1
       required:
@@ -23034,13 +25984,17 @@ components:
       - name
     ProviderStatus:
       type: object
+      description: The result of a read-only connection test against an external provider.
       properties:
         detail:
           type: string
+          description: "The provider's error code, or the kind of network failure."
         provider:
           type: string
+          description: "The provider name, such as `STRIPE`."
         state:
           type: string
+          description: The test result.
           enum:
           - WORKS
           - NOT_SET_UP
@@ -23051,22 +26005,34 @@ components:
       - state
     Quote:
       type: object
+      description: The financial effect of removing items from an order.
       properties:
         deliveryCostAdded:
           type: integer
           format: int64
+          description: "The delivery cost added by falling below the free delivery\
+            \ threshold, in minor units of the shop's currency."
         discountLost:
           type: integer
           format: int64
+          description: "The discount lost by falling below the coupon's minimum, in\
+            \ minor units of the shop's currency."
         refund:
           type: integer
           format: int64
+          description: "The refund amount, in minor units of the shop's currency;\
+            \ 0 for an unpaid order."
         shortfall:
           type: integer
           format: int64
+          description: "The cost of the remaining items beyond the amount paid, in\
+            \ minor units of the shop's currency. If it is positive, the customer\
+            \ cannot cancel the items."
         total:
           type: integer
           format: int64
+          description: "The total for the remaining items, in minor units of the shop's\
+            \ currency."
       required:
       - deliveryCostAdded
       - discountLost
@@ -23075,39 +26041,52 @@ components:
       - total
     RaisedLimit:
       type: object
+      description: A customer-specific limit on unpaid bottles.
       properties:
         bottlesMax:
           type: integer
           format: int32
+          description: The maximum number of bottles across the customer's unpaid
+            orders; the shop's limit applies if it is higher.
         setAt:
           type: string
           format: date-time
+          description: When the limit was set.
         setBy:
           type: string
+          description: The name of the administrator who set the limit.
       required:
       - bottlesMax
       - setAt
       - setBy
     ReadingOption:
       type: object
+      description: A possible answer to an import question.
       properties:
         highest:
           type: string
+          description: The highest parsed value with this option.
         lowest:
           type: string
+          description: The lowest parsed value with this option.
         value:
           type: string
+          description: The value for the `answers` parameter.
       required:
       - value
     ReadingQuestion:
       type: object
+      description: A question about ambiguous values in an import.
       properties:
         answer:
           type: string
+          description: The selected option; absent if unanswered.
         id:
           type: string
+          description: "The question ID, for the `answers` parameter."
         kind:
           type: string
+          description: The question type.
           enum:
           - DECIMAL_MARK
           - UNIT
@@ -23118,13 +26097,16 @@ components:
           - HEADINGS
         options:
           type: array
+          description: The possible answers.
           items:
             $ref: "#/components/schemas/ReadingOption"
         rows:
           type: integer
           format: int32
+          description: The number of affected rows.
         word:
           type: string
+          description: "The word in question, if any."
       required:
       - id
       - kind
@@ -23132,13 +26114,17 @@ components:
       - rows
     Reason:
       type: object
+      description: A request to cancel an order's saga.
       properties:
         message:
           type: string
+          description: "The message to the customer, shown on the order page and in\
+            \ the email."
           maxLength: 500
           minLength: 0
         reason:
           type: string
+          description: "The internal reason, recorded in the saga log."
           maxLength: 500
           minLength: 1
           pattern: ^\s*\S
@@ -23146,16 +26132,20 @@ components:
       - reason
     Receipt:
       type: object
+      description: A signed admission receipt.
       properties:
         receipt:
           type: string
+          description: The receipt as a compact JWS.
       required:
       - receipt
     Recipients:
       type: object
+      description: The recipients of new order notifications.
       properties:
         addresses:
           type: array
+          description: The email addresses notified of each paid order.
           items:
             type: string
             format: email
@@ -23167,53 +26157,75 @@ components:
       - addresses
     RecoveryCodes:
       type: object
+      description: The recovery codes for two-factor authentication.
       properties:
         recoveryCodes:
           type: array
+          description: The single-use codes that can replace a TOTP code.
           items:
             type: string
       required:
       - recoveryCodes
     RefreshToken:
       type: object
+      description: A request to refresh or end a session.
       properties:
         refreshToken:
           type: string
           format: password
+          description: The session's refresh token.
       required:
       - refreshToken
     Refund:
       type: object
+      description: A refund and its processing state.
       properties:
         amount:
           type: integer
           format: int64
+          description: "The refund amount, in minor units of the shop's currency."
         attempt:
           type: integer
           format: int32
+          description: "The attempt number, starting at 1. A new attempt starts only\
+            \ after the provider rejects the previous one."
         dueAt:
           type: string
           format: date-time
+          description: When the next automatic processing step is due.
         error:
           type: string
+          description: The provider's last failure reason.
         id:
           type: string
           format: uuid
+          description: The refund ID; equals the order ID for the refund of the remaining
+            balance when an order ends.
         orderId:
           type: string
           format: uuid
+          description: The order ID.
         requestedAt:
           type: string
           format: date-time
+          description: When the refund was requested.
         settledBy:
           type: string
+          description: The name of the staff member who settled the refund.
         settlement:
           type: string
+          description: "How staff paid a manually settled refund, as shown to the\
+            \ customer."
         since:
           type: string
           format: date-time
+          description: When the current state or attempt began.
         state:
           type: string
+          description: "The processing state. `ACCEPTED`: in progress at the provider.\
+            \ `HELD`: blocked by a dispute or an order in doubt. `DUE`: staff must\
+            \ repay an offline payment. `SETTLED`: paid manually. `SET_OFF`: offset\
+            \ against an unpaid balance. `CHARGED_BACK`: repaid by a chargeback."
           enum:
           - REQUESTED
           - ACCEPTED
@@ -23234,48 +26246,67 @@ components:
       - state
     RefundLine:
       type: object
+      description: A refunded line item.
       properties:
         name:
           type: string
+          description: The wine's name.
         productId:
           type: string
           format: uuid
+          description: The product ID.
         quantity:
           type: integer
           format: int32
+          description: The number of units refunded.
       required:
       - productId
       - quantity
     RefundView:
       type: object
+      description: A refund on an order.
       properties:
         amount:
           type: integer
           format: int64
+          description: "The refund amount, in minor units of the shop's currency."
         delivery:
           type: integer
           format: int64
+          description: "The part of the amount that refunds delivery, in minor units\
+            \ of the shop's currency; absent if there is none."
         id:
           type: string
           format: uuid
+          description: The refund ID.
         lines:
           type: array
+          description: The refunded items.
           items:
             $ref: "#/components/schemas/RefundLine"
         message:
           type: string
+          description: The message from staff to the customer.
         reason:
           type: string
+          description: The internal note; staff only.
         refundedAt:
           type: string
           format: date-time
+          description: When the refund was completed.
         requestedAt:
           type: string
           format: date-time
+          description: When the refund was requested.
         settlement:
           type: string
+          description: How staff paid a manually settled refund.
         state:
           type: string
+          description: "The processing state. `ACCEPTED`: in progress at the provider.\
+            \ `HELD`: blocked by a dispute or an order in doubt. `DUE`: staff must\
+            \ repay an offline payment. `SETTLED`: paid manually. `SET_OFF`: offset\
+            \ against an unpaid balance. `CHARGED_BACK`: repaid by a chargeback."
           enum:
           - REQUESTED
           - ACCEPTED
@@ -23288,6 +26319,8 @@ components:
           - CHARGED_BACK
         status:
           type: string
+          description: "The overall status: `PENDING` until the customer has been\
+            \ repaid."
           enum:
           - PENDING
           - REFUNDED
@@ -23300,14 +26333,18 @@ components:
       - status
     RefundWebhook:
       type: object
+      description: The request body of a webhook.
       properties:
         data:
           $ref: "#/components/schemas/AboutMoney"
+          description: The event payload.
         timestamp:
           type: string
           format: date-time
+          description: When the event occurred.
         type:
           type: string
+          description: The event type.
           enum:
           - refund.completed
           - refund.failed
@@ -23317,22 +26354,28 @@ components:
       - type
     RegionForm:
       type: object
+      description: The regional settings to save.
       properties:
         country:
           type: string
+          description: The ISO 3166-1 alpha-2 country code.
         currency:
           type: string
+          description: The ISO 4217 currency code.
         vatPercent:
           type: number
+          description: "An optional VAT rate to save with the region, as a percentage."
           maximum: 100
           minimum: 0
         withdrawalDays:
           type: integer
           format: int32
+          description: "The return period, in days from receipt."
           maximum: 365
           minimum: 1
         zone:
           type: string
+          description: "The IANA time zone, such as `Europe/Paris`."
       required:
       - country
       - currency
@@ -23340,29 +26383,41 @@ components:
       - zone
     Reinstatement:
       type: object
+      description: A request to reinstate an expired order.
       properties:
         payment:
           $ref: "#/components/schemas/LatePayment"
+          description: A payment to record in the same request; omit if the full amount
+            is already recorded.
     RelatedEntry:
       type: object
+      description: A ballot entry that shares details with other entries or was excluded.
       properties:
         customerId:
           type: string
           format: uuid
+          description: The customer ID.
         email:
           type: string
+          description: The customer's email address; absent if the account was deleted.
         excludedBy:
           type: string
+          description: "The name of the staff member who excluded the entry, if any."
         group:
           type: integer
           format: int32
+          description: "The group number, starting at 1 for the largest; can change\
+            \ while entries are open."
         groupSize:
           type: integer
           format: int32
+          description: The number of entries in the group.
         name:
           type: string
+          description: The customer's name; absent if the account was deleted.
         shared:
           type: array
+          description: The attributes shared by at least two entries in the group.
           items:
             type: string
             enum:
@@ -23378,76 +26433,99 @@ components:
       - shared
     RemarkedRow:
       type: object
+      description: An import row with errors or warnings.
       properties:
         incomplete:
           type: boolean
+          description: True if the row is kept as a draft despite its errors; otherwise
+            absent.
         remarks:
           type: array
+          description: The errors and warnings.
           items:
             $ref: "#/components/schemas/ImportRemark"
         row:
           type: integer
           format: int32
+          description: "The spreadsheet row number, starting at 1."
         wine:
           type: string
+          description: The wine name and vintage; empty if the row has no name.
       required:
       - remarks
       - row
       - wine
     RemindedRelease:
       type: object
+      description: A release reminder.
       properties:
         eventId:
           type: string
           format: uuid
+          description: The release ID.
       required:
       - eventId
     RepairRun:
       type: object
+      description: A repair that an operator ran.
       properties:
         at:
           type: string
           format: date-time
+          description: When the repair ran.
         by:
           type: string
+          description: The operator's name and ID.
         name:
           type: string
+          description: The repair name.
       required:
       - at
       - by
       - name
     RepairStep:
       type: object
+      description: One step of a repair.
       properties:
         amount:
           type: integer
           format: int64
+          description: "The amount involved, in minor units of the shop's currency."
         text:
           $ref: "#/components/schemas/LocalizedText"
+          description: The step description.
       required:
       - text
     Replenishment:
       type: object
+      description: A replenishment request to the supplier.
       properties:
         attempts:
           type: integer
           format: int32
+          description: The number of requests sent to the supplier.
         createdAt:
           type: string
           format: date-time
+          description: The creation time.
         id:
           type: string
           format: uuid
+          description: The replenishment ID.
         lastError:
           type: string
+          description: The error from the last failed attempt.
         productId:
           type: string
           format: uuid
+          description: The product ID.
         quantity:
           type: integer
           format: int32
+          description: The number of units requested.
         status:
           type: string
+          description: The replenishment status.
           enum:
           - OPEN
           - ORDERED
@@ -23456,6 +26534,7 @@ components:
         updatedAt:
           type: string
           format: date-time
+          description: The time of the last update.
       required:
       - attempts
       - createdAt
@@ -23466,43 +26545,54 @@ components:
       - updatedAt
     ReportCounts:
       type: object
+      description: The row counts of a sales report before the limit is applied.
       properties:
         customers:
           type: integer
           format: int32
+          description: The number of customers.
         sales:
           type: integer
           format: int32
+          description: "The number of releases, ballots and allocations."
         wines:
           type: integer
           format: int32
+          description: The number of wines.
       required:
       - customers
       - sales
       - wines
     ReportedSale:
       type: object
+      description: A sale referenced by a report.
       properties:
         allocation:
           type: boolean
+          description: "True for an allocation, false for a release or ballot."
         eventId:
           type: string
           format: uuid
+          description: The sale ID.
         name:
           type: string
+          description: The sale name.
       required:
       - allocation
       - eventId
       - name
     RequestedLine:
       type: object
+      description: "A line item to cancel, refund or replace."
       properties:
         productId:
           type: string
           format: uuid
+          description: The product ID.
         quantity:
           type: integer
           format: int32
+          description: The number of units (bottles or cases).
           maximum: 999
           minimum: 1
       required:
@@ -23510,34 +26600,42 @@ components:
       - quantity
     Reset:
       type: object
+      description: A request to reset a password.
       properties:
         password:
           type: string
           format: password
+          description: The new password.
           maxLength: 128
           minLength: 10
         token:
           type: string
           format: password
+          description: The token from the emailed link.
       required:
       - password
       - token
     RestockSubscription:
       type: object
+      description: The status of a back-in-stock subscription.
       properties:
         subscribed:
           type: boolean
+          description: Whether the subscription is active.
       required:
       - subscribed
     ReviewGroup:
       type: object
+      description: A group of paid orders from different customers with matching details.
       properties:
         orders:
           type: array
+          description: The orders in the group.
           items:
             $ref: "#/components/schemas/ReviewedOrder"
         shared:
           type: array
+          description: The attributes that the orders share.
           items:
             type: string
             enum:
@@ -23551,28 +26649,38 @@ components:
       - shared
     ReviewedOrder:
       type: object
+      description: An order in a review group.
       properties:
         address:
           $ref: "#/components/schemas/Address"
+          description: The address; delivery orders only.
         clearedBy:
           type: string
+          description: The name of the staff member who approved the order.
         customerId:
           type: string
           format: uuid
+          description: The customer ID.
         email:
           type: string
+          description: The customer's email address; absent if the account was deleted.
         held:
           type: boolean
+          description: Whether the order is awaiting staff review.
         id:
           type: string
           format: uuid
+          description: The order ID.
         name:
           type: string
+          description: The customer's name; absent if the account was deleted.
         quantity:
           type: integer
           format: int32
+          description: The number of units ordered.
         status:
           type: string
+          description: The order status.
           enum:
           - PENDING
           - RESERVED
@@ -23594,25 +26702,33 @@ components:
       - status
     Rewind:
       type: object
+      description: A loss of committed transactions after a database failover or restore.
+        Both times use the database's clock.
       properties:
         id:
           type: string
           format: uuid
+          description: The data loss ID.
         lostAfter:
           type: string
           format: date-time
+          description: The time before which all committed transactions are intact.
         noticedAt:
           type: string
           format: date-time
+          description: When the service detected the loss; all lost transactions are
+            older.
       required:
       - id
       - lostAfter
       - noticedAt
     RewindResolution:
       type: object
+      description: A request to mark a data loss as resolved.
       properties:
         reason:
           type: string
+          description: Why the data loss is considered resolved.
           maxLength: 500
           minLength: 1
           pattern: ^\s*\S
@@ -23620,19 +26736,26 @@ components:
       - reason
     RoleChange:
       type: object
+      description: An entry in the audit log of role changes.
       properties:
         at:
           type: string
           format: date-time
+          description: When the role changed.
         changedBy:
           type: string
           format: uuid
+          description: The ID of the user who made the change.
         changedByEmail:
           type: string
+          description: The email address of the user who made the change; absent if
+            the account was deleted.
         email:
           type: string
+          description: The user's email address; absent if the account was deleted.
         from:
           type: string
+          description: The previous role.
           enum:
           - CUSTOMER
           - CELLAR
@@ -23642,11 +26765,14 @@ components:
         id:
           type: string
           format: uuid
+          description: The entry ID.
         memberId:
           type: string
           format: uuid
+          description: The ID of the affected user.
         to:
           type: string
+          description: The new role.
           enum:
           - CUSTOMER
           - CELLAR
@@ -23662,22 +26788,29 @@ components:
       - to
     Round:
       type: object
+      description: A round of the drand randomness beacon.
       properties:
         chainHash:
           type: string
+          description: "The chain hash, in hexadecimal."
         genesisTime:
           type: integer
           format: int64
+          description: "The time of round 1, in seconds since the Unix epoch."
         period:
           type: integer
           format: int32
+          description: "The interval between rounds, in seconds."
         publicKey:
           type: string
+          description: "The chain's public key, in hexadecimal."
         round:
           type: integer
           format: int64
+          description: The round number.
         scheme:
           type: string
+          description: The chain's signature scheme.
       required:
       - chainHash
       - genesisTime
@@ -23687,47 +26820,69 @@ components:
       - scheme
     Safeguards:
       type: object
+      description: "A release's protection against bots and duplicate accounts. If\
+        \ both `confirmedBefore` and `boughtBefore` are set, an account must meet\
+        \ only one."
       properties:
         boughtBefore:
           type: boolean
+          description: True to admit customers who paid for an order before the release
+            was created.
         confirmedBefore:
           type: string
           format: date-time
+          description: The time before which an account's email address must have
+            been confirmed.
         lotteryWindow:
           type: string
           format: duration
+          description: "How long the lottery accepts entries before an opening, as\
+            \ an ISO 8601 duration; defaults to one second."
         reviewed:
           type: boolean
+          description: "True to hold paid orders for review when different customers\
+            \ share a mailbox, phone number, address or card."
     SagaLine:
       type: object
+      description: An order line in a saga.
       properties:
         left:
           type: integer
           format: int32
+          description: The remaining quantity; absent unless part of the order was
+            cancelled or refunded.
         name:
           type: string
+          description: The product title in English.
         nameFr:
           type: string
+          description: The product title in French.
         nameKo:
           type: string
+          description: The product title in Korean.
         productId:
           type: string
           format: uuid
+          description: The product ID.
         quantity:
           type: integer
           format: int32
+          description: The number of units ordered.
       required:
       - productId
       - quantity
     SagaSummary:
       type: object
+      description: The counts of open and recently ended sagas.
       properties:
         minutes:
           type: array
+          description: The sagas that ended in each minute of the last hour.
           items:
             $ref: "#/components/schemas/Minute"
         open:
           type: array
+          description: "The open sagas, by state."
           items:
             $ref: "#/components/schemas/Open"
       required:
@@ -23735,9 +26890,11 @@ components:
       - open
     SagaView:
       type: object
+      description: An order's saga.
       properties:
         couponProblem:
           type: string
+          description: "Why the coupon was rejected, if it was."
           enum:
           - UNKNOWN
           - NOT_YOURS
@@ -23748,32 +26905,42 @@ components:
         createdAt:
           type: string
           format: date-time
+          description: The creation time.
         customerId:
           type: string
           format: uuid
+          description: The customer ID.
         definitionVersion:
           type: integer
           format: int32
+          description: The version of the saga definition that this saga follows.
         dueAt:
           type: string
           format: date-time
+          description: When the saga's next timeout is due.
         lines:
           type: array
+          description: The order lines.
           items:
             $ref: "#/components/schemas/SagaLine"
         log:
           type: array
+          description: The saga log; absent in lists.
           items:
             $ref: "#/components/schemas/LogView"
         orderId:
           type: string
           format: uuid
+          description: The order ID.
         paused:
           type: boolean
+          description: Whether an operator has paused the saga.
         pendingCommand:
           $ref: "#/components/schemas/Pending"
+          description: "The command awaiting a reply, if any."
         reason:
           type: string
+          description: "The cancellation reason, if any."
           enum:
           - STOCK_OUT
           - COUPON_REJECTED
@@ -23788,13 +26955,16 @@ components:
           - SOLD_AT_COUNTER
         shortages:
           type: array
+          description: The lines that could not be reserved.
           items:
             $ref: "#/components/schemas/Shortage"
         since:
           type: string
           format: date-time
+          description: When the current wait began.
         state:
           type: string
+          description: The current state.
           enum:
           - ORDER_PENDING
           - CHECK_COUPON
@@ -23810,12 +26980,15 @@ components:
           - ORDER_CANCELED
         stuckReason:
           type: string
+          description: "Why the saga is stuck, if it is."
         updatedAt:
           type: string
           format: date-time
+          description: The time of the last update.
         version:
           type: integer
           format: int64
+          description: "The version, which increases as the saga changes."
       required:
       - createdAt
       - customerId
@@ -23829,40 +27002,52 @@ components:
       - version
     SaleEarnings:
       type: object
+      description: "The revenue of one release, ballot or allocation."
       properties:
         figures:
           $ref: "#/components/schemas/SalesFigures"
+          description: The sales totals.
         sale:
           $ref: "#/components/schemas/ReportedSale"
+          description: The sale that earned the revenue.
       required:
       - figures
       - sale
     SaleProgress:
       type: object
+      description: The current state of a release or allocation.
       properties:
         endsAt:
           type: string
           format: date-time
+          description: When the sale ends.
         items:
           type: array
+          description: The state of each item.
           items:
             $ref: "#/components/schemas/ItemProgress"
         opensAt:
           type: string
           format: date-time
+          description: When the sale opens.
         productId:
           type: string
           format: uuid
+          description: The product ID of the first item.
         quantity:
           type: integer
           format: int32
+          description: The number of units of the first item.
         release:
           type: boolean
+          description: "True for a release, false for an allocation."
         saleId:
           type: string
           format: uuid
+          description: The sale ID.
         stage:
           type: string
+          description: The sale's stage.
           enum:
           - SCHEDULED
           - OPEN
@@ -23880,14 +27065,18 @@ components:
       - stage
     SaleWebhook:
       type: object
+      description: The request body of a webhook.
       properties:
         data:
           $ref: "#/components/schemas/SaleProgress"
+          description: The event payload.
         timestamp:
           type: string
           format: date-time
+          description: When the event occurred.
         type:
           type: string
+          description: The event type.
           enum:
           - sale.changed
       required:
@@ -23896,50 +27085,69 @@ components:
       - type
     Sales:
       type: object
+      description: The payment statement totals.
       properties:
         orders:
           type: integer
           format: int64
+          description: "The number of paid orders, less those whose payment was corrected."
         paid:
           type: integer
           format: int64
+          description: "The payments received, in minor units of the shop's currency."
         returned:
           type: integer
           format: int64
+          description: "The refunds and chargebacks, including those of earlier payments,\
+            \ in minor units of the shop's currency."
       required:
       - orders
       - paid
       - returned
     SalesFigures:
       type: object
+      description: The totals of one sales report row.
       properties:
         bottles:
           type: integer
           format: int64
+          description: "The net units in bottles, counting each case by its pack size."
         discounts:
           type: integer
           format: int64
+          description: "The price reductions from coupons and amount-only refunds,\
+            \ in minor units of the shop's currency."
         gross:
           type: integer
           format: int64
+          description: "The payments less refunds and chargebacks, in minor units\
+            \ of the shop's currency."
         net:
           type: integer
           format: int64
+          description: "The gross amount less VAT, in minor units of the shop's currency."
         orders:
           type: integer
           format: int64
+          description: "The number of paid orders, less those whose payment was corrected."
         paid:
           type: integer
           format: int64
+          description: "The payments received, in minor units of the shop's currency."
         returned:
           type: integer
           format: int64
+          description: "The refunds and chargebacks, including those of earlier payments,\
+            \ in minor units of the shop's currency."
         units:
           type: integer
           format: int64
+          description: "The bottles or cases paid for, less those refunded."
         vat:
           type: integer
           format: int64
+          description: "The VAT included in `gross`, in minor units of the shop's\
+            \ currency."
       required:
       - bottles
       - discounts
@@ -23952,43 +27160,62 @@ components:
       - vat
     SalesReport:
       type: object
+      description: "A sales report for a period. Amounts count on the transaction\
+        \ date, so the gross total matches the payment statement. Rankings are sorted\
+        \ by gross amount, highest first."
       properties:
         counts:
           $ref: "#/components/schemas/ReportCounts"
+          description: The row counts before the limit is applied.
         customers:
           type: array
+          description: The sales by customer.
           items:
             $ref: "#/components/schemas/CustomerSales"
         days:
           type: array
+          description: The sales for each day of the period.
           items:
             $ref: "#/components/schemas/DaySales"
         delivery:
           $ref: "#/components/schemas/SalesFigures"
+          description: "The delivery charges, which add up to the total with `wines`\
+            \ and `other`."
         from:
           type: string
           format: date
+          description: The first day of the period; absent if a sale without transactions
+            was requested without a period.
         other:
           $ref: "#/components/schemas/SalesFigures"
+          description: "The amounts that match no line item, such as a late charge\
+            \ for a different amount."
         outsideSales:
           $ref: "#/components/schemas/SalesFigures"
+          description: "The catalogue orders, which add up to the total with `sales`."
         sale:
           $ref: "#/components/schemas/ReportedSale"
+          description: "The sale that the report is filtered by, if any."
         sales:
           type: array
+          description: "The revenue by release, ballot or allocation."
           items:
             $ref: "#/components/schemas/SaleEarnings"
         total:
           $ref: "#/components/schemas/SalesFigures"
+          description: The totals for the period.
         until:
           type: string
           format: date
+          description: The last day of the period; absent whenever `from` is.
         ways:
           type: array
+          description: "The sales by payment method, for methods with transactions."
           items:
             $ref: "#/components/schemas/WaySales"
         wines:
           type: array
+          description: The sales by wine.
           items:
             $ref: "#/components/schemas/WineSales"
       required:
@@ -24004,19 +27231,24 @@ components:
       - wines
     Score:
       type: object
+      description: A critic's rating of a wine.
       properties:
         critic:
           type: string
+          description: The name of the critic or publication.
           maxLength: 60
           minLength: 1
           pattern: "^(?:[^;]*)$"
         outOf:
           type: integer
           format: int32
+          description: "The maximum of the critic's scale, such as 20 or 5; defaults\
+            \ to 100."
           maximum: 100
           minimum: 1
         points:
           type: number
+          description: The points awarded.
           minimum: 0
       required:
       - critic
@@ -24026,26 +27258,36 @@ components:
       additionalProperties:
         type: integer
         format: int64
+      description: A release's activity in one second. Each non-zero counter is an
+        additional property.
       properties:
         at:
           type: string
           format: date-time
+          description: The start of the second.
       required:
       - at
     SecondPayment:
       type: object
+      description: A duplicate online charge for an order paid at pick-up or by bank
+        transfer.
       properties:
         amount:
           type: integer
           format: int64
+          description: "The amount charged, in minor units of the shop's currency."
         foundAt:
           type: string
           format: date-time
+          description: When the charge was detected.
         orderId:
           type: string
           format: uuid
+          description: The order ID.
         state:
           type: string
+          description: The status of the automatic refund. `FAILED` means that staff
+            must refund the charge at the provider.
           enum:
           - REFUNDING
           - REFUNDED
@@ -24057,23 +27299,31 @@ components:
       - state
     SettingsChange:
       type: object
+      description: An entry in the settings history.
       properties:
         after:
           type: object
           additionalProperties: {}
+          description: The section's new values.
         at:
           type: string
           format: date-time
+          description: When the change was saved.
         before:
           type: object
           additionalProperties: {}
+          description: The section's previous values; absent for the first version
+            of a legal text.
         changedBy:
           type: string
           format: uuid
+          description: The administrator's account ID.
         changedByName:
           type: string
+          description: The administrator's name at the time.
         section:
           type: string
+          description: The section that changed.
           enum:
           - OPENING
           - LOOK
@@ -24093,6 +27343,7 @@ components:
         version:
           type: integer
           format: int64
+          description: The settings version after the change.
       required:
       - after
       - at
@@ -24102,23 +27353,31 @@ components:
       - version
     SettingsView:
       type: object
+      description: "The shop settings, with metadata for editing them."
       properties:
         countries:
           type: array
+          description: All accepted country codes.
           items:
             type: string
         lastChanges:
           type: array
+          description: The latest change to each saved section. Sections that were
+            never saved use the configured defaults.
           items:
             $ref: "#/components/schemas/SettingsChange"
         proposals:
           type: array
+          description: The suggested settings for each known country.
           items:
             $ref: "#/components/schemas/CountryRules"
         regionFixed:
           type: boolean
+          description: Whether the currency and time zone are locked because an order
+            exists.
         settings:
           $ref: "#/components/schemas/ShopSettings"
+          description: The current shop settings.
       required:
       - countries
       - lastChanges
@@ -24127,9 +27386,11 @@ components:
       - settings
     Settlement:
       type: object
+      description: A request to settle a refund manually.
       properties:
         settlement:
           type: string
+          description: How the refund was paid; shown to the customer.
           maxLength: 500
           minLength: 1
           pattern: ^\s*\S
@@ -24137,43 +27398,55 @@ components:
       - settlement
     ShareOrder:
       type: object
+      description: An order placed from an allocation.
       properties:
         orderId:
           type: string
           format: uuid
+          description: The order ID.
         paid:
           type: boolean
+          description: Whether the order is paid.
         quantity:
           type: integer
           format: int32
+          description: The number of units ordered.
       required:
       - orderId
       - paid
       - quantity
     ShareView:
       type: object
+      description: "A customer's allocation share, excluding ended orders."
       properties:
         declined:
           type: boolean
+          description: Whether the customer declined the offer.
         given:
           type: integer
           format: int32
+          description: The units granted manually by staff.
         granted:
           type: integer
           format: int32
+          description: The requested units that were granted.
         orders:
           type: array
+          description: The customer's orders from the allocation.
           items:
             $ref: "#/components/schemas/ShareOrder"
         quantity:
           type: integer
           format: int32
+          description: The units offered.
         taken:
           type: integer
           format: int32
+          description: The units ordered from the share.
         wished:
           type: integer
           format: int32
+          description: The additional units requested.
       required:
       - declined
       - given
@@ -24184,39 +27457,51 @@ components:
       - wished
     Shipment:
       type: object
+      description: An order's shipment.
       properties:
         carrier:
           type: string
+          description: The carrier name.
         parcels:
           type: array
+          description: All parcels in the shipment.
           items:
             $ref: "#/components/schemas/Parcel"
         trackingNumber:
           type: string
+          description: The first parcel's tracking number.
       required:
       - carrier
       - parcels
       - trackingNumber
     ShippedVolume:
       type: object
+      description: A volume of wine.
       properties:
         bottles:
           type: integer
           format: int64
+          description: "The number of bottles, counting each case by its pack size."
         bottlesWithoutSize:
           type: integer
           format: int64
+          description: The bottles excluded from `litres` because their wine is not
+            in the catalogue.
         litres:
           type: number
+          description: The volume in litres.
       required:
       - bottles
       - bottlesWithoutSize
       - litres
     ShopLanguages:
       type: object
+      description: The language settings.
       properties:
         offered:
           type: array
+          description: "The offered languages, primary language first; empty to use\
+            \ the defaults for the shop's country."
           items:
             type: string
             enum:
@@ -24227,16 +27512,22 @@ components:
       - offered
     ShopRegion:
       type: object
+      description: The regional settings. The time zone and currency cannot change
+        once an order exists.
       properties:
         country:
           type: string
+          description: The seller's ISO 3166-1 alpha-2 country code.
         currency:
           type: string
+          description: The ISO 4217 currency code.
         withdrawalDays:
           type: integer
           format: int32
+          description: "The return period, in days from receipt."
         zone:
           type: string
+          description: The time zone for displayed times and day boundaries.
       required:
       - country
       - currency
@@ -24244,38 +27535,55 @@ components:
       - zone
     ShopSettings:
       type: object
+      description: A versioned snapshot of all shop settings.
       properties:
         age:
           $ref: "#/components/schemas/AgeRule"
+          description: The age verification settings.
         delivery:
           $ref: "#/components/schemas/DeliveryOffer"
+          description: The delivery settings.
         invoices:
           $ref: "#/components/schemas/Invoicing"
+          description: The invoice settings.
         languages:
           $ref: "#/components/schemas/ShopLanguages"
+          description: The language settings.
         limits:
           $ref: "#/components/schemas/CustomerLimits"
+          description: The per-customer limits.
         look:
           $ref: "#/components/schemas/Look"
+          description: The branding.
         merchant:
           $ref: "#/components/schemas/Merchant"
+          description: The business details.
         opening:
           $ref: "#/components/schemas/Opening"
+          description: The launch status.
         pickup:
           $ref: "#/components/schemas/PickupOffer"
+          description: The pick-up settings.
         region:
           $ref: "#/components/schemas/ShopRegion"
+          description: The regional settings.
         texts:
           $ref: "#/components/schemas/LegalTexts"
+          description: The legal texts.
         timesToPay:
           $ref: "#/components/schemas/TimesToPay"
+          description: The payment windows.
         vat:
           $ref: "#/components/schemas/Vat"
+          description: The VAT settings.
         version:
           type: integer
           format: int64
+          description: "The version, which increases with each saved change; 0 for\
+            \ the initial settings."
         waysToPay:
           $ref: "#/components/schemas/WaysToPay"
+          description: The payment method settings.
       required:
       - age
       - delivery
@@ -24294,35 +27602,52 @@ components:
       - waysToPay
     ShopView:
       type: object
+      description: "The shop's public business details, branding and selling terms."
       properties:
         accent:
           type: string
+          description: "The brand colour, as `#rrggbb`."
         address:
           type: string
+          description: The business address.
         ageToConfirm:
           type: integer
           format: int32
+          description: "The minimum age that buyers must confirm, in years; absent\
+            \ if an identity provider verifies it."
         businessNumber:
           type: string
+          description: The business registration number.
         colours:
           type: object
           additionalProperties:
             type: string
+          description: "The CSS custom properties derived from `accent`, adjusted\
+            \ for contrast."
         country:
           type: string
+          description: The seller's ISO 3166-1 alpha-2 country code.
         currency:
           type: string
+          description: The ISO 4217 currency code.
         currencyDigits:
           type: integer
           format: int32
+          description: The number of decimals of the currency; all amounts are in
+            its minor unit.
         email:
           type: string
+          description: The contact email address.
         intro:
           $ref: "#/components/schemas/Translations"
+          description: The home page introduction.
         invoices:
           type: boolean
+          description: Whether invoices are issued for payments; absent if the shop
+            has never issued any.
         languages:
           type: array
+          description: "The offered languages, primary language first."
           items:
             type: string
             enum:
@@ -24331,30 +27656,44 @@ components:
             - fr
         logo:
           type: string
+          description: The logo's URL path.
         mailOrderNumber:
           type: string
+          description: The Korean mail-order registration number.
         name:
           type: string
+          description: The seller's legal name.
         open:
           type: boolean
+          description: Whether the merchant has opened the shop.
         phone:
           type: string
+          description: The contact phone number.
         picture:
           type: string
+          description: The URL path of the home page image.
         pricePerLitre:
           type: boolean
+          description: Whether prices are also shown per litre.
         privacy:
           type: string
+          description: The current version of the privacy policy.
         representative:
           type: string
+          description: The business's legal representative.
         shopName:
           type: string
+          description: The shop's display name.
         terms:
           type: string
+          description: The current version of the terms of sale.
         trial:
           type: boolean
+          description: "Whether the shop is in trial mode, in which no order is shipped."
         waysToPay:
           type: array
+          description: The enabled payment methods; fewer may apply to a given customer
+            or sale.
           items:
             type: string
             enum:
@@ -24364,8 +27703,10 @@ components:
         withdrawalDays:
           type: integer
           format: int32
+          description: "The return period, in days."
         zone:
           type: string
+          description: The time zone in which times are displayed.
       required:
       - country
       - currency
@@ -24380,35 +27721,44 @@ components:
       - zone
     ShortOrder:
       type: object
+      description: A paid order for a product with a shortage.
       properties:
         missing:
           type: integer
           format: int32
+          description: The number of missing units; the order is on hold unless this
+            is 0.
         orderId:
           type: string
           format: uuid
+          description: The order ID.
         quantity:
           type: integer
           format: int32
+          description: The number of units in the order.
       required:
       - missing
       - orderId
       - quantity
     ShortText:
       type: object
+      description: "A short text, by language."
       properties:
         en:
           type: string
+          description: The English text.
           maxLength: 400
           minLength: 1
           pattern: ^\s*\S
         fr:
           type: string
+          description: The French text.
           maxLength: 400
           minLength: 1
           pattern: ^\s*\S
         ko:
           type: string
+          description: The Korean text.
           maxLength: 400
           minLength: 1
           pattern: ^\s*\S
@@ -24417,50 +27767,66 @@ components:
       - ko
     Shortage:
       type: object
+      description: An order line that could not be reserved.
       properties:
         available:
           type: integer
           format: int32
+          description: The number of units available at the time.
         name:
           type: string
+          description: The product title in English.
         nameFr:
           type: string
+          description: The product title in French.
         nameKo:
           type: string
+          description: The product title in Korean.
         productId:
           type: string
           format: uuid
+          description: The product ID.
         requested:
           type: integer
           format: int32
+          description: The number of units ordered.
       required:
       - available
       - productId
       - requested
     Side:
       type: object
+      description: A pool item's counts in one data store.
       properties:
         epoch:
           type: integer
           format: int32
+          description: "The pool's generation, which increases when it is rebuilt."
         free:
           type: integer
           format: int64
+          description: The number of available units.
         held:
           type: integer
           format: int64
+          description: The number of reserved units.
         sold:
           type: integer
           format: int64
+          description: The number of units sold.
         underWay:
           type: integer
           format: int64
+          description: The number of units in changes that have not yet reached the
+            other store.
         waiting:
           type: integer
           format: int64
+          description: The waitlist length.
         withdrawn:
           type: integer
           format: int64
+          description: The number of units withdrawn from the pool.
       required:
       - epoch
       - free
@@ -24471,30 +27837,38 @@ components:
       - withdrawn
     SignUp:
       type: object
+      description: A request to create an account.
       properties:
         advertising:
           type: boolean
+          description: Whether the user opted in to marketing emails.
         email:
           type: string
           format: email
+          description: The email address.
           maxLength: 254
         locale:
           type: string
+          description: The preferred language.
           enum:
           - ko
           - en
           - fr
         name:
           type: string
+          description: The user's name.
           maxLength: 100
           minLength: 1
         password:
           type: string
           format: password
+          description: "The password: 10 to 128 characters, and not easy to guess."
           maxLength: 128
           minLength: 10
         proof:
           type: string
+          description: "The ALTCHA proof-of-work payload, after a `PROOF_REQUIRED`\
+            \ response."
           maxLength: 1000
           minLength: 0
       required:
@@ -24503,9 +27877,11 @@ components:
       - password
     SkuLookup:
       type: object
+      description: A bulk SKU lookup.
       properties:
         ids:
           type: array
+          description: The product IDs.
           items:
             type: string
             format: uuid
@@ -24515,29 +27891,39 @@ components:
       - ids
     Spending:
       type: object
+      description: A customer's purchase totals.
       properties:
         lastOrderAt:
           type: string
           format: date-time
+          description: The time of the most recent purchase; absent if there is none.
         orders:
           type: integer
           format: int32
+          description: The number of paid orders.
         spent:
           type: integer
           format: int64
+          description: "The amount paid, less refunds and chargebacks, in minor units\
+            \ of the shop's currency."
       required:
       - orders
       - spent
     StaffAction:
       type: object
+      description: An audit log entry for an order change made by a staff member or
+        an API key.
       properties:
         at:
           type: string
           format: date-time
+          description: When the change was made.
         by:
           type: string
+          description: The name of the staff member or API key.
         status:
           type: string
+          description: The order status after the change.
           enum:
           - PENDING
           - RESERVED
@@ -24553,6 +27939,7 @@ components:
           - CANCELLED
         subject:
           type: string
+          description: The part of the order that changed.
           enum:
           - STATUS
           - REFUND
@@ -24566,16 +27953,21 @@ components:
       - subject
     StaffMember:
       type: object
+      description: An active or invited staff member.
       properties:
         email:
           type: string
+          description: The email address.
         id:
           type: string
           format: uuid
+          description: The user ID.
         name:
           type: string
+          description: The staff member's name.
         role:
           type: string
+          description: The current or offered role.
           enum:
           - CUSTOMER
           - CELLAR
@@ -24584,8 +27976,11 @@ components:
           - ADMIN
         secondFactor:
           type: boolean
+          description: True in the staff list if two-factor authentication is enabled;
+            otherwise absent.
         status:
           type: string
+          description: Whether the user is invited or active.
           enum:
           - INVITED
           - ACTIVE
@@ -24597,25 +27992,33 @@ components:
       - status
     Start:
       type: object
+      description: A request to create a payment session.
       properties:
         confirmedAge:
           type: integer
           format: int32
+          description: "The minimum age that the customer confirmed, in years."
           maximum: 25
           minimum: 18
         fulfilment:
           $ref: "#/components/schemas/NewFulfilment"
+          description: A pick-up or delivery choice to save in the same request.
         termsVersion:
           type: string
+          description: "The version of the terms of sale shown to the customer, for\
+            \ an order created without a checkout."
           maxLength: 40
           minLength: 1
     State:
       type: object
+      description: A user's two-factor authentication status.
       properties:
         "on":
           type: boolean
+          description: Whether two-factor authentication is enabled.
         required:
           type: boolean
+          description: True if the user's role requires it; otherwise absent.
       required:
       - "on"
     StatisticsView:
@@ -24623,23 +28026,32 @@ components:
       additionalProperties:
         type: integer
         format: int64
+      description: A release's statistics. Each counter's total is an additional property.
       properties:
         series:
           type: array
+          description: "The time series, with one element for each second with activity."
           items:
             $ref: "#/components/schemas/Second"
       required:
       - series
     StockLineResult:
       type: object
+      description: The result of one stock update line.
       properties:
         line:
           type: integer
           format: int32
+          description: "The position in the request or row in the file, starting at\
+            \ 1."
         number:
           type: string
+          description: The product identifier given in the line.
         outcome:
           type: string
+          description: "The result. `SUPERSEDED` means that a later count already\
+            \ covers the line, and `CONFLICT` that the same reference or count time\
+            \ was recorded with another quantity."
           enum:
           - RECORDED
           - ALREADY_RECORDED
@@ -24651,23 +28063,28 @@ components:
         productId:
           type: string
           format: uuid
+          description: "The ID of the matched product, if any."
       required:
       - line
       - number
       - outcome
     StockReceipt:
       type: object
+      description: A request to receive stock.
       properties:
         eventId:
           type: string
           format: uuid
+          description: The ID of the sale to reserve the units for.
         quantity:
           type: integer
           format: int32
+          description: The number of units received.
           maximum: 1000000
           minimum: 1
         reference:
           type: string
+          description: The receipt's unique reference; duplicates are ignored.
           maxLength: 100
           minLength: 1
           pattern: ^\s*\S
@@ -24676,19 +28093,25 @@ components:
       - reference
     StockShortage:
       type: object
+      description: A product with too little stock for its paid orders.
       properties:
         missing:
           type: integer
           format: int32
+          description: The number of missing units.
         name:
           type: string
+          description: The product name.
         orders:
           type: array
+          description: "The product's paid orders that are still in the shop, newest\
+            \ first."
           items:
             $ref: "#/components/schemas/ShortOrder"
         productId:
           type: string
           format: uuid
+          description: The product ID.
       required:
       - missing
       - name
@@ -24696,23 +28119,30 @@ components:
       - productId
     StockUpdate:
       type: object
+      description: A stock update from a point of sale (POS).
       properties:
         at:
           type: string
           format: date-time
+          description: When the units were sold or counted; required for `COUNT`.
         kind:
           type: string
+          description: "`DIFFERENCES` for relative adjustments, or `COUNT` for a stocktake\
+            \ that includes paid units still in the shop."
           enum:
           - DIFFERENCES
           - COUNT
         lines:
           type: array
+          description: The quantities by product.
           items:
             $ref: "#/components/schemas/StockUpdateLine"
           maxItems: 200
           minItems: 1
         reference:
           type: string
+          description: "The deduplication reference, such as a receipt number; required\
+            \ for `DIFFERENCES`."
           maxLength: 100
           minLength: 0
       required:
@@ -24720,34 +28150,44 @@ components:
       - lines
     StockUpdateLine:
       type: object
+      description: "A stock update line, which identifies its product by ID, SKU or\
+        \ barcode."
       properties:
         barcode:
           type: string
+          description: The product barcode.
           maxLength: 500
           minLength: 0
         productId:
           type: string
           format: uuid
+          description: The product ID.
         quantity:
           type: integer
           format: int32
+          description: "The units counted, or the change in units (negative for a\
+            \ sale)."
           maximum: 1000000
           minimum: -1000000
         sku:
           type: string
+          description: The merchant's stock keeping unit (SKU).
           maxLength: 100
           minLength: 0
       required:
       - quantity
     StockUpdateResult:
       type: object
+      description: The result or preview of a stock update.
       properties:
         lines:
           type: array
+          description: The result of each line.
           items:
             $ref: "#/components/schemas/StockLineResult"
         wines:
           type: array
+          description: The products whose stock changes.
           items:
             $ref: "#/components/schemas/WineStockChange"
       required:
@@ -24755,34 +28195,47 @@ components:
       - wines
     StockView:
       type: object
+      description: A product's inventory levels.
       properties:
         allotted:
           type: integer
           format: int32
+          description: The number of units that scheduled and open sales have left
+            to sell.
         available:
           type: integer
           format: int32
+          description: The number of units that can be ordered now.
         drift:
           type: integer
           format: int64
+          description: The difference in units between the counters and the ledger
+            and holds; any value but 0 indicates a bug.
         held:
           type: integer
           format: int32
+          description: The number of units reserved by unexpired holds and sales.
         missing:
           type: integer
           format: int32
+          description: The number of units missing from paid orders because they were
+            sold at the point of sale.
         movementsTotal:
           type: integer
           format: int64
+          description: "The sum of the stock ledger, which must equal `onHand`."
         onHand:
           type: integer
           format: int32
+          description: "The number of unsold units, including reserved ones."
         productId:
           type: string
           format: uuid
+          description: The product ID.
         waiting:
           type: integer
           format: int32
+          description: The number of backorders.
       required:
       - allotted
       - available
@@ -24795,14 +28248,18 @@ components:
       - waiting
     StockWebhook:
       type: object
+      description: The request body of a webhook.
       properties:
         data:
           $ref: "#/components/schemas/WineStock"
+          description: The event payload.
         timestamp:
           type: string
           format: date-time
+          description: When the event occurred.
         type:
           type: string
+          description: The event type.
           enum:
           - stock.changed
       required:
@@ -24811,22 +28268,31 @@ components:
       - type
     Store:
       type: object
+      description: A pick-up location.
       properties:
         address:
           $ref: "#/components/schemas/LocalizedText"
+          description: The store address.
         closed:
           type: boolean
+          description: Whether the store is closed to new orders.
         hours:
           $ref: "#/components/schemas/LocalizedText"
+          description: The opening hours.
         id:
           type: string
           format: uuid
+          description: The store ID.
         licence:
           type: string
+          description: The store's alcohol licence number.
         name:
           $ref: "#/components/schemas/LocalizedText"
+          description: The store name.
         removed:
           type: boolean
+          description: "Whether the store was removed, and is retained only for existing\
+            \ orders."
       required:
       - address
       - closed
@@ -24837,22 +28303,29 @@ components:
       - removed
     StoreForm:
       type: object
+      description: A pick-up location to save.
       properties:
         address:
           $ref: "#/components/schemas/ShortText"
+          description: The store address.
         closed:
           type: boolean
+          description: Whether the store is closed to new orders.
         hours:
           $ref: "#/components/schemas/ShortText"
+          description: The opening hours.
         id:
           type: string
           format: uuid
+          description: The store ID; generated by the client for a new store.
         licence:
           type: string
+          description: The store's alcohol licence number.
           maxLength: 60
           minLength: 0
         name:
           $ref: "#/components/schemas/ShortText"
+          description: The store name.
       required:
       - address
       - closed
@@ -24862,28 +28335,35 @@ components:
       - name
     StoryForm:
       type: object
+      description: "A sale's story: its promotional text and image."
       properties:
         picture:
           type: string
+          description: The image name returned by `POST /api/settings/pictures`.
           maxLength: 80
           minLength: 0
         text:
           $ref: "#/components/schemas/StoryText"
+          description: The story text.
     StoryText:
       type: object
+      description: "A sale's story text, by language."
       properties:
         en:
           type: string
+          description: The English text.
           maxLength: 2000
           minLength: 1
           pattern: ^\s*\S
         fr:
           type: string
+          description: The French text.
           maxLength: 2000
           minLength: 1
           pattern: ^\s*\S
         ko:
           type: string
+          description: The Korean text.
           maxLength: 2000
           minLength: 1
           pattern: ^\s*\S
@@ -24892,42 +28372,54 @@ components:
       - ko
     SubscribedProduct:
       type: object
+      description: A product with a back-in-stock subscription.
       properties:
         productId:
           type: string
           format: uuid
+          description: The product ID.
       required:
       - productId
     SuggestedList:
       type: object
+      description: An allocation list suggested from purchase history.
       properties:
         rows:
           type: array
+          description: The suggested shares.
           items:
             $ref: "#/components/schemas/SuggestedShare"
         rule:
           type: string
+          description: The rule used to distribute the units.
       required:
       - rows
       - rule
     SuggestedShare:
       type: object
+      description: A suggested share for one customer.
       properties:
         email:
           type: string
+          description: The customer's email address.
         name:
           type: string
+          description: The customer's name.
         quantities:
           type: array
+          description: "The units of each wine, in sale item order."
           items:
             type: integer
             format: int32
         quantity:
           type: integer
           format: int32
+          description: The suggested number of units.
         spent:
           type: integer
           format: int64
+          description: "The customer's net spending in the period, in minor units\
+            \ of the shop's currency."
       required:
       - email
       - name
@@ -24935,13 +28427,17 @@ components:
       - spent
     Suggestions:
       type: object
+      description: Autocomplete suggestions for a search.
       properties:
         terms:
           type: array
+          description: "The catalogue's grapes, regions, countries and foods that\
+            \ start with the query."
           items:
             $ref: "#/components/schemas/Term"
         wines:
           type: array
+          description: The best-matching products.
           items:
             $ref: "#/components/schemas/Product"
       required:
@@ -24949,32 +28445,42 @@ components:
       - wines
     Suppression:
       type: object
+      description: An entry in the email suppression list.
       properties:
         address:
           type: string
+          description: The suppressed email address.
         cause:
           type: string
+          description: Why the address was suppressed.
           enum:
           - BOUNCE
           - COMPLAINT
         detail:
           type: string
+          description: The details reported by the email provider.
         id:
           type: string
           format: uuid
+          description: The suppression ID.
         liftedAt:
           type: string
           format: date-time
+          description: When the suppression was lifted; absent while it is active.
         liftedBy:
           type: string
+          description: The staff member who lifted it.
         liftedReason:
           type: string
+          description: Why it was lifted.
         notificationId:
           type: string
           format: uuid
+          description: "The ID of the bounced email, if SES reported it."
         since:
           type: string
           format: date-time
+          description: When the suppression began.
       required:
       - address
       - cause
@@ -24983,23 +28489,31 @@ components:
       - since
     Taking:
       type: object
+      description: The sources of the units sold at the point of sale (POS).
       properties:
         free:
           type: integer
           format: int32
+          description: The number of units taken from unreserved stock.
         paidOrders:
           type: array
+          description: "The units taken from paid orders, which remain short until\
+            \ staff resolve them."
           items:
             $ref: "#/components/schemas/FromOrder"
         sales:
           type: array
+          description: The units taken from releases and allocations.
           items:
             $ref: "#/components/schemas/FromSale"
         unknown:
           type: integer
           format: int32
+          description: "The number of units missing from the inventory records, which\
+            \ are recorded as found."
         unpaidOrders:
           type: array
+          description: "The units taken from unpaid orders, which are cancelled."
           items:
             $ref: "#/components/schemas/FromOrder"
       required:
@@ -25010,37 +28524,48 @@ components:
       - unpaidOrders
     Term:
       type: object
+      description: "A vocabulary term, such as a region or grape variety, in the shop's\
+        \ languages."
       properties:
         en:
           type: string
+          description: The name in English.
         fr:
           type: string
+          description: The name in French.
         ko:
           type: string
+          description: The name in Korean.
       required:
       - en
       - ko
     Terms:
       type: object
+      description: The translated wine vocabulary.
       properties:
         countries:
           type: array
+          description: The countries.
           items:
             $ref: "#/components/schemas/Term"
         critics:
           type: array
+          description: The critics and publications.
           items:
             $ref: "#/components/schemas/Term"
         foods:
           type: array
+          description: The foods for pairings.
           items:
             $ref: "#/components/schemas/Term"
         grapes:
           type: array
+          description: The grape varieties.
           items:
             $ref: "#/components/schemas/Term"
         regions:
           type: array
+          description: The wine regions.
           items:
             $ref: "#/components/schemas/Term"
       required:
@@ -25051,14 +28576,18 @@ components:
       - regions
     TestWebhook:
       type: object
+      description: The request body of a webhook.
       properties:
         data:
           $ref: "#/components/schemas/AboutTest"
+          description: The event payload.
         timestamp:
           type: string
           format: date-time
+          description: When the event occurred.
         type:
           type: string
+          description: The event type.
           enum:
           - webhook.test
       required:
@@ -25067,44 +28596,60 @@ components:
       - type
     Tier:
       type: object
+      description: "An access tier: the customers who can enter a release from a given\
+        \ time."
       properties:
         grade:
           type: string
+          description: The eligible customer grade; absent for all customers or a
+            group.
           enum:
           - STANDARD
           - VIP
         groupId:
           type: string
           format: uuid
+          description: "The eligible customer group's ID, instead of a grade."
         opensAt:
           type: string
           format: date-time
+          description: When the tier opens.
         perCustomer:
           type: integer
           format: int32
+          description: "The purchase limit per customer, in units; defaults to the\
+            \ release's limit."
           maximum: 999
           minimum: 1
         quantity:
           type: integer
           format: int32
+          description: The units on sale until the next tier opens; defaults to all
+            remaining units.
           maximum: 1000000
           minimum: 1
       required:
       - opensAt
     TimelineEntry:
       type: object
+      description: An event in an order's timeline.
       properties:
         amount:
           type: integer
           format: int64
+          description: "The amount from `data`, in minor units of the shop's currency.\
+            \ Unlike the order total, it never changes."
         at:
           type: string
           format: date-time
+          description: When the event occurred.
         bottles:
           type: integer
           format: int32
+          description: "The number of bottles reserved, from `data`."
         code:
           type: string
+          description: The event type.
           enum:
           - ORDER_PLACED
           - ORDER_OVERDUE
@@ -25158,10 +28703,13 @@ components:
         data:
           type: object
           additionalProperties: {}
+          description: The values at the time of the event; the keys depend on `code`.
         detail:
           type: string
+          description: "What happened and why, in the customer's language."
         outcome:
           type: string
+          description: The step's outcome.
           enum:
           - DONE
           - WAITING
@@ -25169,6 +28717,7 @@ components:
           - ENDED
         reason:
           type: string
+          description: "The cancellation reason, if any."
           enum:
           - STOCK_OUT
           - COUPON_REJECTED
@@ -25183,8 +28732,11 @@ components:
           - SOLD_AT_COUNTER
         step:
           type: string
+          description: The order processing step that the event belongs to.
         superseded:
           type: boolean
+          description: "True for a shipment that staff later corrected or withdrew,\
+            \ whose tracking numbers are obsolete; otherwise absent."
       required:
       - at
       - code
@@ -25194,27 +28746,39 @@ components:
       - step
     TimesToPay:
       type: object
+      description: The payment window settings.
       properties:
         paymentWindow:
           type: string
           format: duration
+          description: "The time allowed to pay for an accepted order, as an ISO 8601\
+            \ duration."
         reservationWindow:
           type: string
           format: duration
+          description: "The time allowed to pay when the customer may be away, as\
+            \ an ISO 8601 duration. Applies to backorders, waitlist orders, granted\
+            \ allocation requests and orders placed by staff."
       required:
       - paymentWindow
       - reservationWindow
     TimesToPayForm:
       type: object
+      description: The payment windows to save.
       properties:
         paymentWindow:
           type: string
           format: duration
+          description: "The time allowed to pay for an accepted order, as an ISO 8601\
+            \ duration."
           x-maximum: PT168H
           x-minimum: PT1M
         reservationWindow:
           type: string
           format: duration
+          description: "The time allowed to pay when the customer may be away, as\
+            \ an ISO 8601 duration. Applies to backorders, waitlist orders, granted\
+            \ allocation requests and orders placed by staff."
           x-maximum: PT168H
           x-minimum: PT1M
       required:
@@ -25222,16 +28786,21 @@ components:
       - reservationWindow
     Today:
       type: object
+      description: Today's sales and fulfilment workload.
       properties:
         day:
           type: string
           format: date
+          description: "Today's date, in the shop's time zone."
         inShop:
           $ref: "#/components/schemas/PaidOrders"
+          description: The paid orders awaiting fulfilment.
         sales:
           $ref: "#/components/schemas/Sales"
+          description: Today's totals.
         yesterday:
           $ref: "#/components/schemas/Sales"
+          description: Yesterday's totals.
       required:
       - day
       - inShop
@@ -25239,18 +28808,23 @@ components:
       - yesterday
     TokenPair:
       type: object
+      description: The tokens issued by a login or refresh.
       properties:
         accessToken:
           type: string
           format: password
+          description: The JWT to send in the `Authorization` header.
         expiresIn:
           type: integer
           format: int64
+          description: "The access token's lifetime, in seconds."
         refreshToken:
           type: string
           format: password
+          description: The single-use token for obtaining the next token pair.
         tokenType:
           type: string
+          description: "The token type, always `Bearer`."
       required:
       - accessToken
       - expiresIn
@@ -25258,9 +28832,12 @@ components:
       - tokenType
     TransferAssignment:
       type: object
+      description: A request to assign a bank transfer to an order.
       properties:
         accept:
           type: string
+          description: The effect that the caller acknowledges; required unless the
+            effect is `PAYS`.
           enum:
           - PAYS
           - TOO_LITTLE
@@ -25273,13 +28850,17 @@ components:
         orderId:
           type: string
           format: uuid
+          description: The order ID.
       required:
       - orderId
     TransferConfirmation:
       type: object
+      description: The confirmation of one matched bank transfer.
       properties:
         accept:
           type: string
+          description: The effect that the caller acknowledges; required unless the
+            effect is `PAYS`.
           enum:
           - PAYS
           - TOO_LITTLE
@@ -25292,17 +28873,21 @@ components:
         id:
           type: string
           format: uuid
+          description: The transfer ID.
         orderId:
           type: string
           format: uuid
+          description: "The matched order ID, as shown in the transfer list."
       required:
       - id
       - orderId
     TransferConfirmations:
       type: object
+      description: A request to record matched bank transfers as payments.
       properties:
         transfers:
           type: array
+          description: The transfers to confirm.
           items:
             $ref: "#/components/schemas/TransferConfirmation"
           maxItems: 100
@@ -25311,9 +28896,11 @@ components:
       - transfers
     TransferDismissals:
       type: object
+      description: A request to dismiss bank transfers.
       properties:
         ids:
           type: array
+          description: The transfer IDs.
           items:
             type: string
             format: uuid
@@ -25323,9 +28910,11 @@ components:
       - ids
     TransferResult:
       type: object
+      description: The result of an action on one bank transfer.
       properties:
         effect:
           type: string
+          description: The effect that recording the transfer had or would have.
           enum:
           - PAYS
           - TOO_LITTLE
@@ -25338,8 +28927,11 @@ components:
         id:
           type: string
           format: uuid
+          description: The transfer ID.
         result:
           type: string
+          description: "The outcome: `DONE`, `UNCHANGED` if already applied, or the\
+            \ reason the transfer was skipped."
           enum:
           - DONE
           - UNCHANGED
@@ -25356,36 +28948,45 @@ components:
       - result
     TransferResults:
       type: object
+      description: The results of a bulk action on bank transfers.
       properties:
         transfers:
           type: array
+          description: "One result per transfer, in request order."
           items:
             $ref: "#/components/schemas/TransferResult"
       required:
       - transfers
     Translations:
       type: object
-      description: A text by language.
+      description: "A localised text, by language code."
       properties:
         en:
           type: string
+          description: The text in English.
         fr:
           type: string
+          description: The text in French.
         ko:
           type: string
+          description: The text in Korean.
       required:
       - en
       - ko
     TrialOrder:
       type: object
+      description: The test order on the launch checklist.
       properties:
         id:
           type: string
           format: uuid
+          description: The order ID.
         paymentFailed:
           type: boolean
+          description: Whether the last payment attempt failed.
         status:
           type: string
+          description: The order status.
           enum:
           - PENDING
           - RESERVED
@@ -25405,110 +29006,144 @@ components:
       - status
     TriedPlace:
       type: object
+      description: A destination to match against draft delivery zones.
       properties:
         country:
           type: string
+          description: The ISO 3166-1 alpha-2 country code.
           maxLength: 2
           minLength: 0
         postalCode:
           type: string
+          description: The postal code.
           maxLength: 20
           minLength: 0
       required:
       - country
     UnclaimedUnits:
       type: object
+      description: A product's unreserved stock.
       properties:
         productId:
           type: string
           format: uuid
+          description: The product ID.
         units:
           type: integer
           format: int32
+          description: The number of units that could be ordered if the product were
+            for sale.
       required:
       - productId
       - units
     Unlink:
       type: object
+      description: A request to unlink a login provider.
       properties:
         password:
           type: string
           format: password
+          description: The current password.
           maxLength: 128
           minLength: 1
       required:
       - password
     UnpaidLimit:
       type: object
+      description: The limits on a customer's unpaid bottles.
       properties:
         raised:
           $ref: "#/components/schemas/RaisedLimit"
+          description: "The customer-specific limit, if any."
         shopBottlesMax:
           type: integer
           format: int32
+          description: The shop-wide limit in bottles; 0 for no limit.
       required:
       - shopBottlesMax
     UpdateProfile:
       type: object
+      description: A profile update. Omitted fields are unchanged.
       properties:
         currentPassword:
           type: string
           format: password
+          description: The current password.
           maxLength: 128
           minLength: 1
         locale:
           type: string
+          description: The preferred language.
           enum:
           - ko
           - en
           - fr
         name:
           type: string
+          description: The new name.
           maxLength: 100
           minLength: 1
         password:
           type: string
           format: password
+          description: The new password; requires `currentPassword`.
           maxLength: 128
           minLength: 10
     UploadedPicture:
       type: object
+      description: An uploaded image.
       properties:
         name:
           type: string
+          description: "The image name, for use in the branding settings or a sale's\
+            \ story."
       required:
       - name
     UploadedStatement:
       type: object
+      description: The result of a bank statement import.
       properties:
         debits:
           type: integer
           format: int32
+          description: The number of debits skipped.
         known:
           type: integer
           format: int32
+          description: The number of transfers already imported from this or another
+            file.
         matched:
           type: integer
           format: int32
+          description: The number of new transfers matched to an order.
         notCounted:
           type: integer
           format: int32
+          description: The number of new transfers that cannot be recorded as payments.
         onOtherAccounts:
           type: integer
           format: int32
+          description: The number of credits skipped because they went to another
+            account and reference no order.
         otherAccounts:
           type: array
+          description: The accounts in the file other than the shop's bank transfer
+            account.
           items:
             type: string
         pending:
           type: integer
           format: int32
+          description: The number of pending credits skipped.
         tooOld:
           type: integer
           format: int32
+          description: The number of credits skipped because they were booked more
+            than 90 days ago.
         unmatched:
           type: integer
           format: int32
+          description: The number of new transfers without a matching order.
       required:
       - debits
       - known
@@ -25521,68 +29156,94 @@ components:
       - unmatched
     Vat:
       type: object
+      description: The VAT included in all prices.
       properties:
         percent:
           type: number
+          description: "The VAT rate, as a percentage of the net price; absent if\
+            \ not set."
     VatAmounts:
       type: object
+      description: An amount broken down into net and VAT.
       properties:
         gross:
           type: integer
           format: int64
+          description: "The amount including VAT, in minor units of the shop's currency."
         net:
           type: integer
           format: int64
+          description: "The amount excluding VAT, in minor units of the shop's currency."
         vat:
           type: integer
           format: int64
+          description: "The VAT amount, in minor units of the shop's currency."
       required:
       - gross
       - net
       - vat
     VatAtRate:
       type: object
+      description: The revenue for one country and VAT rate.
       properties:
         amounts:
           $ref: "#/components/schemas/VatAmounts"
+          description: "The net, VAT and gross amounts."
         country:
           type: string
+          description: The ISO 3166-1 alpha-2 country code.
         export:
           type: boolean
+          description: Whether the orders are VAT-exempt exports.
         vatPercent:
           type: number
+          description: The VAT rate as a percentage; absent for orders placed without
+            a configured rate.
       required:
       - amounts
       - country
       - export
     VatForm:
       type: object
+      description: The VAT settings to save.
       properties:
         percent:
           type: number
+          description: "The VAT rate, as a percentage of the net price; absent if\
+            \ not set."
           maximum: 100
           minimum: 0
       required:
       - percent
     VatReport:
       type: object
+      description: "The figures for a VAT return and an excise declaration, sorted\
+        \ by country code. Amounts count on the transaction date, and volumes on the\
+        \ shipping date. Pick-ups and orders without an address count towards the\
+        \ shop's country, as does revenue from international orders taxed at the shop's\
+        \ rate."
       properties:
         from:
           type: string
           format: date
+          description: "The first day of the period, in the shop's time zone."
         rates:
           type: array
+          description: The amounts by country and VAT rate.
           items:
             $ref: "#/components/schemas/VatAtRate"
         shipments:
           type: array
+          description: The shipped volumes by country.
           items:
             $ref: "#/components/schemas/CountryShipments"
         total:
           $ref: "#/components/schemas/VatAmounts"
+          description: "The total across all rates, which matches the payment statement."
         until:
           type: string
           format: date
+          description: "The last day of the period, in the shop's time zone."
       required:
       - from
       - rates
@@ -25591,20 +29252,26 @@ components:
       - until
     Violation:
       type: object
+      description: One violation of an audit rule.
       properties:
         detail:
           type: string
+          description: "The values that were compared, for operators."
         subject:
           type: string
           format: uuid
+          description: "The ID of the affected resource, whose type depends on the\
+            \ rule."
       required:
       - detail
       - subject
     WantedEntries:
       type: object
+      description: A request for customer directory entries.
       properties:
         ids:
           type: array
+          description: The user IDs.
           items:
             type: string
             format: uuid
@@ -25614,35 +29281,46 @@ components:
       - ids
     WantedItem:
       type: object
+      description: A wine requested in a sale entry.
       properties:
         productId:
           type: string
           format: uuid
+          description: The product ID.
         quantity:
           type: integer
           format: int32
+          description: The number of units; 0 is equivalent to omitting the wine.
       required:
       - productId
       - quantity
     WayChoice:
       type: object
+      description: A request to pay an order at pick-up or by bank transfer.
       properties:
         confirmedAge:
           type: integer
           format: int32
+          description: "The minimum age that the customer confirmed, in years."
           maximum: 25
           minimum: 18
         fulfilment:
           $ref: "#/components/schemas/NewFulfilment"
+          description: A pick-up or delivery choice to save in the same request.
         shownTotal:
           type: integer
           format: int64
+          description: "The total that the customer agreed to, in minor units of the\
+            \ shop's currency."
         termsVersion:
           type: string
+          description: "The version of the terms of sale shown to the customer, for\
+            \ an order created without a checkout."
           maxLength: 40
           minLength: 1
         way:
           type: string
+          description: "The offline payment method: `AT_PICKUP` or `TRANSFER`."
           enum:
           - PROVIDER
           - AT_PICKUP
@@ -25651,9 +29329,12 @@ components:
       - way
     WayForm:
       type: object
+      description: A payment method to offer in the shop or in a sale.
       properties:
         groupIds:
           type: array
+          description: The IDs of the customer groups that can use the method; absent
+            or empty for all customers.
           items:
             type: string
             format: uuid
@@ -25662,6 +29343,8 @@ components:
           x-nullable: true
         way:
           type: string
+          description: "The payment method: online (`PROVIDER`), at pick-up, or by\
+            \ bank transfer."
           enum:
           - PROVIDER
           - AT_PICKUP
@@ -25670,11 +29353,15 @@ components:
       - way
     WaySales:
       type: object
+      description: The sales for one payment method.
       properties:
         figures:
           $ref: "#/components/schemas/SalesFigures"
+          description: The sales totals.
         way:
           type: string
+          description: "The payment method: online (`PROVIDER`), at pick-up, or by\
+            \ bank transfer."
           enum:
           - PROVIDER
           - AT_PICKUP
@@ -25684,35 +29371,48 @@ components:
       - way
     WaysToPay:
       type: object
+      description: The payment method settings.
       properties:
         account:
           $ref: "#/components/schemas/BankAccount"
+          description: "The bank account for transfers; retained when transfers are\
+            \ disabled, because earlier orders may still await payment."
         atPickupWithin:
           type: string
           format: duration
+          description: "How long stock is reserved for payment at pick-up, as an ISO\
+            \ 8601 duration."
         offered:
           type: array
+          description: The enabled payment methods.
           items:
             $ref: "#/components/schemas/OfferedWay"
         transferWithin:
           type: string
           format: duration
+          description: "How long stock is reserved for a bank transfer, as an ISO\
+            \ 8601 duration."
       required:
       - atPickupWithin
       - offered
       - transferWithin
     WaysToPayForm:
       type: object
+      description: The payment method settings to save.
       properties:
         account:
           $ref: "#/components/schemas/BankAccountForm"
+          description: The bank account for transfers; omit to keep the current one.
         atPickupWithin:
           type: string
           format: duration
+          description: "How long stock is reserved for payment at pick-up, as an ISO\
+            \ 8601 duration."
           x-maximum: PT336H
           x-minimum: PT1M
         offered:
           type: array
+          description: The payment methods to offer.
           items:
             $ref: "#/components/schemas/WayForm"
           maxItems: 2147483647
@@ -25720,6 +29420,8 @@ components:
         transferWithin:
           type: string
           format: duration
+          description: "How long stock is reserved for a bank transfer, as an ISO\
+            \ 8601 duration."
           x-maximum: PT336H
           x-minimum: PT1M
       required:
@@ -25728,26 +29430,35 @@ components:
       - transferWithin
     WebhookDelivery:
       type: object
+      description: The delivery of one event to one webhook endpoint.
       properties:
         attemptedAt:
           type: string
           format: date-time
+          description: The time of the last attempt.
         attempts:
           type: integer
           format: int32
+          description: The number of attempts since the delivery was created or last
+            resent.
         body:
           type: string
+          description: "The request body, exactly as signed and sent."
         createdAt:
           type: string
           format: date-time
+          description: The creation time.
         httpStatus:
           type: integer
           format: int32
+          description: "The HTTP status of the last attempt, if the endpoint responded."
         id:
           type: string
           format: uuid
+          description: "The delivery ID, sent in the `webhook-id` header."
         lastResult:
           type: string
+          description: The result of the last attempt.
           enum:
           - ACCEPTED
           - REFUSED
@@ -25760,12 +29471,14 @@ components:
           - SECRET_UNREADABLE
         status:
           type: string
+          description: The delivery status.
           enum:
           - PENDING
           - DELIVERED
           - FAILED
         type:
           type: string
+          description: The event type.
       required:
       - attempts
       - body
@@ -25775,17 +29488,22 @@ components:
       - type
     WebhookEndpoint:
       type: object
+      description: A webhook endpoint.
       properties:
         active:
           type: boolean
+          description: Whether the endpoint is enabled.
         failingSince:
           type: string
           format: date-time
+          description: The time of the first of the current consecutive failures.
         id:
           type: string
           format: uuid
+          description: The endpoint ID.
         lastResult:
           type: string
+          description: The result of the last delivery attempt.
           enum:
           - ACCEPTED
           - REFUSED
@@ -25798,19 +29516,27 @@ components:
           - SECRET_UNREADABLE
         name:
           type: string
+          description: The display name.
         needsAttention:
           type: boolean
+          description: "Whether the endpoint has been failing for two hours, or was\
+            \ disabled by a 410 response."
         pausedUntil:
           type: string
           format: date-time
+          description: "The end of the current backoff after failed attempts, if any."
         pending:
           type: integer
           format: int64
+          description: The number of events awaiting delivery.
         previousSecretUntil:
           type: string
           format: date-time
+          description: When the previous signing secret expires; present only during
+            a rotation.
         topics:
           type: array
+          description: The subscribed topics.
           items:
             type: string
             enum:
@@ -25823,6 +29549,7 @@ components:
             - INVOICES
         url:
           type: string
+          description: The URL that receives events.
       required:
       - active
       - id
@@ -25833,16 +29560,21 @@ components:
       - url
     WebhookForm:
       type: object
+      description: A request to create or update a webhook endpoint.
       properties:
         active:
           type: boolean
+          description: "Whether the endpoint is enabled; while it is disabled, nothing\
+            \ is sent and no new events are queued."
         name:
           type: string
+          description: The display name.
           maxLength: 60
           minLength: 1
           pattern: ^\s*\S
         topics:
           type: array
+          description: The topics to subscribe to.
           items:
             type: string
             enum:
@@ -25857,6 +29589,7 @@ components:
           minItems: 1
         url:
           type: string
+          description: The URL that receives events.
           maxLength: 2000
           minLength: 1
           pattern: ^\s*\S
@@ -25867,34 +29600,46 @@ components:
       - url
     WebhookSecret:
       type: object
+      description: A webhook endpoint's new signing secret.
       properties:
         endedEarlierSecret:
           type: boolean
+          description: True if this rotation revoked a still-valid secret older than
+            the previous one; otherwise absent.
         id:
           type: string
           format: uuid
+          description: The endpoint ID.
         secret:
           type: string
           format: password
+          description: "The signing secret, which is returned only once."
       required:
       - id
       - secret
     WineSales:
       type: object
+      description: The sales of one wine.
       properties:
         figures:
           $ref: "#/components/schemas/SalesFigures"
+          description: The sales totals.
         name:
           type: string
+          description: The wine's English name.
         nameFr:
           type: string
+          description: The wine's French name.
         nameKo:
           type: string
+          description: The wine's Korean name.
         productId:
           type: string
           format: uuid
+          description: The product ID.
         sku:
           type: string
+          description: The wine's current SKU.
       required:
       - figures
       - name
@@ -25902,70 +29647,92 @@ components:
       - productId
     WineSku:
       type: object
+      description: A product's SKU.
       properties:
         id:
           type: string
           format: uuid
+          description: The product ID.
         sku:
           type: string
+          description: The merchant's stock keeping unit (SKU).
       required:
       - id
       - sku
     WineStock:
       type: object
+      description: A product's stock level.
       properties:
         available:
           type: integer
           format: int32
+          description: The number of units that can be ordered from the catalogue
+            now.
         onHand:
           type: integer
           format: int32
+          description: "The number of unsold units, including those reserved by unpaid\
+            \ orders and sales."
         productId:
           type: string
           format: uuid
+          description: The product ID.
         sku:
           type: string
+          description: The merchant's stock keeping unit (SKU).
       required:
       - available
       - onHand
       - productId
     WineStockChange:
       type: object
+      description: The stock change of one product.
       properties:
         change:
           type: integer
           format: int32
+          description: The change in the number of units in the shop.
         productId:
           type: string
           format: uuid
+          description: The product ID.
         taking:
           $ref: "#/components/schemas/Taking"
+          description: "The sources of the units, for a decrease."
         title:
           type: string
+          description: The product title.
       required:
       - change
       - productId
       - title
     Winner:
       type: object
+      description: A ballot winner for one wine.
       properties:
         customerId:
           type: string
           format: uuid
+          description: The customer ID.
         orderId:
           type: string
           format: uuid
+          description: The order ID.
         orderStatus:
           type: string
+          description: The current order status.
         place:
           type: integer
           format: int32
+          description: The position in the draw for this wine.
         productId:
           type: string
           format: uuid
+          description: The product ID.
         quantity:
           type: integer
           format: int32
+          description: The number of units originally ordered.
       required:
       - customerId
       - orderId
@@ -25975,28 +29742,36 @@ components:
       - quantity
     Wish:
       type: object
+      description: "An allocation request: a customer's request for additional units."
       properties:
         customerId:
           type: string
           format: uuid
+          description: The customer ID.
         eventId:
           type: string
           format: uuid
+          description: The sale ID.
         granted:
           type: integer
           format: int32
+          description: "The number of units granted, if any."
         id:
           type: string
           format: uuid
+          description: The allocation request ID.
         orderId:
           type: string
           format: uuid
+          description: "The ID of the order placed for the request, if any."
         quantity:
           type: integer
           format: int32
+          description: The number of units requested.
         wishedAt:
           type: string
           format: date-time
+          description: When the request was made.
       required:
       - customerId
       - eventId
@@ -26005,26 +29780,37 @@ components:
       - wishedAt
     Withdrawal:
       type: object
+      description: "A return. If only some units are received or refunded, they keep\
+        \ this ID and the remainder becomes a separate return."
       properties:
         deduction:
           type: integer
           format: int64
+          description: "The amount withheld from the refund, in minor units of the\
+            \ shop's currency."
         id:
           type: string
           format: uuid
+          description: The return ID.
         name:
           type: string
+          description: The wine's name.
         orderId:
           type: string
           format: uuid
+          description: The order ID.
         productId:
           type: string
           format: uuid
+          description: The product ID.
         quantity:
           type: integer
           format: int32
+          description: The number of units in the return.
         reason:
           type: string
+          description: "The return reason, as given by the customer or corrected by\
+            \ staff."
           enum:
           - CHANGED_MIND
           - DAMAGED
@@ -26032,14 +29818,18 @@ components:
           - WRONG_WINE
         refundedInAdvance:
           type: boolean
+          description: Whether the units were refunded and have not yet been received.
         requestedAt:
           type: string
           format: date-time
+          description: When the return was requested.
         settledAt:
           type: string
           format: date-time
+          description: When the return was refunded or closed.
         status:
           type: string
+          description: The return status. `ENDED` means closed without a refund.
           enum:
           - REQUESTED
           - REFUNDED
@@ -26057,22 +29847,30 @@ components:
       - status
     WithdrawalReceipt:
       type: object
+      description: A request to receive returned items.
       properties:
         deduction:
           type: integer
           format: int64
+          description: "The amount to withhold from the refund, in minor units of\
+            \ the shop's currency."
           minimum: 0
         message:
           type: string
+          description: "A message for the customer, shown on the order page and in\
+            \ the refund email."
           maxLength: 500
           minLength: 0
         quantity:
           type: integer
           format: int32
+          description: The units received; defaults to all. Any remainder becomes
+            a separate return.
           maximum: 999
           minimum: 1
         reason:
           type: string
+          description: "The corrected return reason, which replaces the customer's."
           enum:
           - CHANGED_MIND
           - DAMAGED
@@ -26080,13 +29878,16 @@ components:
           - WRONG_WINE
         restock:
           type: boolean
+          description: Whether to return the items to stock.
       required:
       - restock
     WithdrawalRefusal:
       type: object
+      description: A request to decline a return.
       properties:
         message:
           type: string
+          description: The explanation sent to the customer.
           maxLength: 500
           minLength: 1
           pattern: ^\s*\S
@@ -26094,27 +29895,36 @@ components:
       - message
     Withdrawals:
       type: object
+      description: An order's returns and return deadline.
       properties:
         until:
           type: string
           format: date-time
+          description: The end of the withdrawal period; absent until delivery or
+            pick-up is recorded.
         withdrawals:
           type: array
+          description: The order's returns.
           items:
             $ref: "#/components/schemas/Withdrawal"
       required:
       - withdrawals
     ZoneDraft:
       type: object
+      description: The area covered by a draft delivery zone.
       properties:
         countries:
           type: array
+          description: The ISO 3166-1 alpha-2 codes of the destination countries;
+            empty for all countries.
           items:
             type: string
           maxItems: 250
           minItems: 0
         postalCodes:
           type: array
+          description: The postal code prefixes (`63`) or ranges (`63000..63644`)
+            within one country.
           items:
             type: string
             maxLength: 200
@@ -26126,11 +29936,14 @@ components:
       - postalCodes
     ZoneDrafts:
       type: object
+      description: A request to preview delivery zones.
       properties:
         place:
           $ref: "#/components/schemas/TriedPlace"
+          description: An optional destination to match against the zones.
         zones:
           type: array
+          description: The zones to validate.
           items:
             $ref: "#/components/schemas/ZoneDraft"
           maxItems: 30
@@ -26139,9 +29952,12 @@ components:
       - zones
     ZoneForm:
       type: object
+      description: A delivery zone to save.
       properties:
         countries:
           type: array
+          description: The ISO 3166-1 alpha-2 codes of the destination countries;
+            empty for all countries.
           items:
             type: string
           maxItems: 250
@@ -26149,15 +29965,20 @@ components:
         freeFrom:
           type: integer
           format: int64
+          description: "The free delivery threshold, in minor units of the shop's\
+            \ currency; absent if there is none."
           maximum: 1000000000
           minimum: 0
         name:
           type: string
+          description: The zone name.
           maxLength: 40
           minLength: 1
           pattern: ^\s*\S
         postalCodes:
           type: array
+          description: The postal code prefixes (`63`) or ranges (`63000..63644`)
+            within one country.
           items:
             type: string
             maxLength: 24
@@ -26166,12 +29987,15 @@ components:
           minItems: 0
         prices:
           type: array
+          description: "The delivery rates, by ascending parcel size."
           items:
             $ref: "#/components/schemas/ZonePriceForm"
           maxItems: 12
           minItems: 1
         vat:
           $ref: "#/components/schemas/ZoneVatForm"
+          description: "The zone's VAT treatment; omit to keep the saved value, as\
+            \ version 1.0.0 clients do."
       required:
       - countries
       - name
@@ -26179,66 +30003,86 @@ components:
       - prices
     ZonePreview:
       type: object
+      description: The validation result for one delivery zone.
       properties:
         conflictsWith:
           type: integer
           format: int32
+          description: "The index of an overlapping zone, if neither zone is narrower\
+            \ than the other."
         postalCodes:
           type: array
+          description: The parsed postal code patterns.
           items:
             $ref: "#/components/schemas/PostalCodeReading"
       required:
       - postalCodes
     ZonePriceForm:
       type: object
+      description: The delivery rate for one parcel size.
       properties:
         cost:
           type: integer
           format: int64
+          description: "The delivery cost, in minor units of the shop's currency."
           maximum: 1000000000
           minimum: 0
         upTo:
           type: integer
           format: int32
+          description: The maximum number of bottles; omit in the last rate for no
+            limit.
           maximum: 10000
           minimum: 1
       required:
       - cost
     ZoneVat:
       type: object
+      description: The VAT included in prices for a delivery zone.
       properties:
         kind:
           type: string
+          description: "Whether the zone uses the shop's rate, has its own rate or\
+            \ counts as an export."
           enum:
           - SHOP_RATE
           - OWN_RATE
           - EXPORT
         percent:
           type: number
+          description: "The VAT rate, as a percentage of the net price; present only\
+            \ for `OWN_RATE`."
       required:
       - kind
     ZoneVatForm:
       type: object
+      description: A delivery zone's VAT treatment.
       properties:
         kind:
           type: string
+          description: "Whether the zone uses the shop's rate, has its own rate, or\
+            \ is a VAT-exempt export."
           enum:
           - SHOP_RATE
           - OWN_RATE
           - EXPORT
         percent:
           type: number
+          description: "The VAT rate as a percentage, for `OWN_RATE`."
           maximum: 100
           minimum: 0
       required:
       - kind
     ZonesPreview:
       type: object
+      description: The result of a delivery zone preview.
       properties:
         place:
           $ref: "#/components/schemas/PlacePreview"
+          description: "The result for the test destination, if one was given."
         zones:
           type: array
+          description: "The result for each zone, in request order."
           items:
             $ref: "#/components/schemas/ZonePreview"
       required:
@@ -26252,19 +30096,19 @@ webhooks:
     post:
       operationId: receiveCustomerWebhook
       parameters:
-      - description: It is the same in each attempt.
+      - description: "The event ID, which is the same on every retry."
         in: header
         name: webhook-id
         required: true
         schema:
           type: string
-      - description: The Unix time of this attempt.
+      - description: "The Unix time of this attempt, in seconds."
         in: header
         name: webhook-timestamp
         required: true
         schema:
           type: string
-      - description: See Standard Webhooks.
+      - description: "The signatures, as specified by Standard Webhooks."
         in: header
         name: webhook-signature
         required: true
@@ -26278,30 +30122,30 @@ webhooks:
         required: true
       responses:
         "204":
-          description: Any status from 200 to 299 confirms the event.
+          description: Any 2xx status acknowledges the event.
         "410":
-          description: Turns the endpoint off.
+          description: Disables the endpoint.
       security: []
-      summary: An account was deleted
+      summary: Customer deleted
       tags:
       - WebhookReceiver
   invoice:
     post:
       operationId: receiveInvoiceWebhook
       parameters:
-      - description: It is the same in each attempt.
+      - description: "The event ID, which is the same on every retry."
         in: header
         name: webhook-id
         required: true
         schema:
           type: string
-      - description: The Unix time of this attempt.
+      - description: "The Unix time of this attempt, in seconds."
         in: header
         name: webhook-timestamp
         required: true
         schema:
           type: string
-      - description: See Standard Webhooks.
+      - description: "The signatures, as specified by Standard Webhooks."
         in: header
         name: webhook-signature
         required: true
@@ -26315,30 +30159,30 @@ webhooks:
         required: true
       responses:
         "204":
-          description: Any status from 200 to 299 confirms the event.
+          description: Any 2xx status acknowledges the event.
         "410":
-          description: Turns the endpoint off.
+          description: Disables the endpoint.
       security: []
-      summary: An invoice or a credit note was issued
+      summary: Invoice or credit note issued
       tags:
       - WebhookReceiver
   order:
     post:
       operationId: receiveOrderWebhook
       parameters:
-      - description: It is the same in each attempt.
+      - description: "The event ID, which is the same on every retry."
         in: header
         name: webhook-id
         required: true
         schema:
           type: string
-      - description: The Unix time of this attempt.
+      - description: "The Unix time of this attempt, in seconds."
         in: header
         name: webhook-timestamp
         required: true
         schema:
           type: string
-      - description: See Standard Webhooks.
+      - description: "The signatures, as specified by Standard Webhooks."
         in: header
         name: webhook-signature
         required: true
@@ -26352,30 +30196,30 @@ webhooks:
         required: true
       responses:
         "204":
-          description: Any status from 200 to 299 confirms the event.
+          description: Any 2xx status acknowledges the event.
         "410":
-          description: Turns the endpoint off.
+          description: Disables the endpoint.
       security: []
-      summary: An order has changed
+      summary: Order updated
       tags:
       - WebhookReceiver
   payment:
     post:
       operationId: receivePaymentWebhook
       parameters:
-      - description: It is the same in each attempt.
+      - description: "The event ID, which is the same on every retry."
         in: header
         name: webhook-id
         required: true
         schema:
           type: string
-      - description: The Unix time of this attempt.
+      - description: "The Unix time of this attempt, in seconds."
         in: header
         name: webhook-timestamp
         required: true
         schema:
           type: string
-      - description: See Standard Webhooks.
+      - description: "The signatures, as specified by Standard Webhooks."
         in: header
         name: webhook-signature
         required: true
@@ -26389,30 +30233,30 @@ webhooks:
         required: true
       responses:
         "204":
-          description: Any status from 200 to 299 confirms the event.
+          description: Any 2xx status acknowledges the event.
         "410":
-          description: Turns the endpoint off.
+          description: Disables the endpoint.
       security: []
-      summary: A payment has changed
+      summary: Payment updated
       tags:
       - WebhookReceiver
   refund:
     post:
       operationId: receiveRefundWebhook
       parameters:
-      - description: It is the same in each attempt.
+      - description: "The event ID, which is the same on every retry."
         in: header
         name: webhook-id
         required: true
         schema:
           type: string
-      - description: The Unix time of this attempt.
+      - description: "The Unix time of this attempt, in seconds."
         in: header
         name: webhook-timestamp
         required: true
         schema:
           type: string
-      - description: See Standard Webhooks.
+      - description: "The signatures, as specified by Standard Webhooks."
         in: header
         name: webhook-signature
         required: true
@@ -26426,30 +30270,30 @@ webhooks:
         required: true
       responses:
         "204":
-          description: Any status from 200 to 299 confirms the event.
+          description: Any 2xx status acknowledges the event.
         "410":
-          description: Turns the endpoint off.
+          description: Disables the endpoint.
       security: []
-      summary: A refund was made or has failed
+      summary: Refund succeeded or failed
       tags:
       - WebhookReceiver
   sale:
     post:
       operationId: receiveSaleWebhook
       parameters:
-      - description: It is the same in each attempt.
+      - description: "The event ID, which is the same on every retry."
         in: header
         name: webhook-id
         required: true
         schema:
           type: string
-      - description: The Unix time of this attempt.
+      - description: "The Unix time of this attempt, in seconds."
         in: header
         name: webhook-timestamp
         required: true
         schema:
           type: string
-      - description: See Standard Webhooks.
+      - description: "The signatures, as specified by Standard Webhooks."
         in: header
         name: webhook-signature
         required: true
@@ -26463,30 +30307,30 @@ webhooks:
         required: true
       responses:
         "204":
-          description: Any status from 200 to 299 confirms the event.
+          description: Any 2xx status acknowledges the event.
         "410":
-          description: Turns the endpoint off.
+          description: Disables the endpoint.
       security: []
-      summary: A release or an allocation has changed
+      summary: Release or allocation updated
       tags:
       - WebhookReceiver
   stock:
     post:
       operationId: receiveStockWebhook
       parameters:
-      - description: It is the same in each attempt.
+      - description: "The event ID, which is the same on every retry."
         in: header
         name: webhook-id
         required: true
         schema:
           type: string
-      - description: The Unix time of this attempt.
+      - description: "The Unix time of this attempt, in seconds."
         in: header
         name: webhook-timestamp
         required: true
         schema:
           type: string
-      - description: See Standard Webhooks.
+      - description: "The signatures, as specified by Standard Webhooks."
         in: header
         name: webhook-signature
         required: true
@@ -26500,30 +30344,30 @@ webhooks:
         required: true
       responses:
         "204":
-          description: Any status from 200 to 299 confirms the event.
+          description: Any 2xx status acknowledges the event.
         "410":
-          description: Turns the endpoint off.
+          description: Disables the endpoint.
       security: []
-      summary: The stock of a wine has changed
+      summary: Stock updated
       tags:
       - WebhookReceiver
   test:
     post:
       operationId: receiveTestWebhook
       parameters:
-      - description: It is the same in each attempt.
+      - description: "The event ID, which is the same on every retry."
         in: header
         name: webhook-id
         required: true
         schema:
           type: string
-      - description: The Unix time of this attempt.
+      - description: "The Unix time of this attempt, in seconds."
         in: header
         name: webhook-timestamp
         required: true
         schema:
           type: string
-      - description: See Standard Webhooks.
+      - description: "The signatures, as specified by Standard Webhooks."
         in: header
         name: webhook-signature
         required: true
@@ -26537,15 +30381,15 @@ webhooks:
         required: true
       responses:
         "204":
-          description: Any status from 200 to 299 confirms the event.
+          description: Any 2xx status acknowledges the event.
         "410":
-          description: Turns the endpoint off.
+          description: Disables the endpoint.
       security: []
-      summary: An administrator tests the endpoint
+      summary: Test event
       tags:
       - WebhookReceiver
 x-tagGroups:
-- name: Find and describe wines
+- name: Products
   tags:
   - Product
   - PriceChange
@@ -26555,14 +30399,14 @@ x-tagGroups:
   - RestockSubscription
   - Unsubscribe
   - SkuLookup
-- name: Place and follow an order
+- name: Orders
   tags:
   - Order
   - Timeline
   - Address
   - ChangedOrder
   - StaffAction
-- name: Pay an order
+- name: Payments
   tags:
   - Payment
   - OrderWays
@@ -26573,11 +30417,11 @@ x-tagGroups:
   - BankTransfer
   - Reinstatement
   - PaymentNotification
-- name: "Pack, ship and hand over"
+- name: Fulfilment
   tags:
   - Fulfilment
   - ShipmentImport
-- name: "Cancel, return and refund"
+- name: "Cancellations, returns and refunds"
   tags:
   - Cancellation
   - Quote
@@ -26586,12 +30430,12 @@ x-tagGroups:
   - Replacement
   - OpenRefund
   - Dispute
-- name: Take part in a sale event
+- name: Flash sale entries
   tags:
   - Entry
   - Wish
   - ReleaseReminder
-- name: Plan and run a sale event
+- name: Flash sale management
   tags:
   - Event
   - Story
@@ -26599,18 +30443,18 @@ x-tagGroups:
   - CallOff
   - Review
   - RelatedEntry
-- name: Run an allocation
+- name: Allocations
   tags:
   - Allocation
   - List
-- name: Issue and claim coupons
+- name: Coupons
   tags:
   - Campaign
   - CampaignReport
   - Claim
   - OwnCoupon
   - GiveBack
-- name: Log in
+- name: Authentication
   tags:
   - Auth
   - Session
@@ -26619,26 +30463,26 @@ x-tagGroups:
   - ResetPassword
   - ClaimAccount
   - Key
-- name: Sign up and manage an account
+- name: Accounts
   tags:
   - Member
   - SecondFactor
   - Identification
   - Advertising
-- name: Keep the inventory
+- name: Inventory
   tags:
   - Stock
   - StockUpdate
   - Shortage
   - Replenishment
   - Delivery
-- name: Import wines
+- name: Product imports
   tags:
   - Import
   - ImportDraft
   - ImportPhoto
   - ProductFile
-- name: Look after customers
+- name: Customers
   tags:
   - Customer
   - CustomerDirectory
@@ -26649,14 +30493,14 @@ x-tagGroups:
   - GroupInvitation
   - CustomerImport
   - Directory
-- name: Send and trace mails
+- name: Email
   tags:
   - Announcement
   - Notification
   - NewOrderRecipient
   - Suppression
   - SesNotification
-- name: Report sales and payments
+- name: Reports
   tags:
   - Today
   - SalesReport
@@ -26664,11 +30508,11 @@ x-tagGroups:
   - Statement
   - PaymentDifference
   - SecondPayment
-- name: Issue invoices
+- name: Invoices
   tags:
   - Invoice
   - OrderInvoice
-- name: Set up the shop
+- name: Shop settings
   tags:
   - Shop
   - Settings
@@ -26676,12 +30520,12 @@ x-tagGroups:
   - Opening
   - Closure
   - Staff
-- name: Connect a program
+- name: API keys and webhooks
   tags:
   - ApiKey
   - WebhookEndpoint
   - WebhookReceiver
-- name: Operate the system
+- name: Operations
   tags:
   - Saga
   - DeadLetters

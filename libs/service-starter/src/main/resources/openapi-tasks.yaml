@@ -1,43 +1,43 @@
-# The tasks by which /docs groups the operations, each with the tags of its controllers. This list
-# becomes x-tagGroups of the OpenAPI document. The tags cannot be the tasks themselves, because
-# generated clients name their classes after them (ADR 101).
-- name: Find and describe wines
+# The endpoint groups in /docs, each with its controllers' tags. This list becomes x-tagGroups in
+# the OpenAPI document. Groups cannot replace the tags, because generated clients name their
+# classes after tags (ADR 101).
+- name: Products
   tags: [Product, PriceChange, Term, Photo, OwnTerm, RestockSubscription, Unsubscribe, SkuLookup]
-- name: Place and follow an order
+- name: Orders
   tags: [Order, Timeline, Address, ChangedOrder, StaffAction]
-- name: Pay an order
+- name: Payments
   tags: [Payment, OrderWays, DirectPayment, PaymentExtension, MoneyEntry, BankStatement, BankTransfer, Reinstatement, PaymentNotification]
-- name: Pack, ship and hand over
+- name: Fulfilment
   tags: [Fulfilment, ShipmentImport]
-- name: Cancel, return and refund
+- name: Cancellations, returns and refunds
   tags: [Cancellation, Quote, Refund, Withdrawal, Replacement, OpenRefund, Dispute]
-- name: Take part in a sale event
+- name: Flash sale entries
   tags: [Entry, Wish, ReleaseReminder]
-- name: Plan and run a sale event
+- name: Flash sale management
   tags: [Event, Story, EventReport, CallOff, Review, RelatedEntry]
-- name: Run an allocation
+- name: Allocations
   tags: [Allocation, List]
-- name: Issue and claim coupons
+- name: Coupons
   tags: [Campaign, CampaignReport, Claim, OwnCoupon, GiveBack]
-- name: Log in
+- name: Authentication
   tags: [Auth, Session, Provider, Passkey, ResetPassword, ClaimAccount, Key]
-- name: Sign up and manage an account
+- name: Accounts
   tags: [Member, SecondFactor, Identification, Advertising]
-- name: Keep the inventory
+- name: Inventory
   tags: [Stock, StockUpdate, Shortage, Replenishment, Delivery]
-- name: Import wines
+- name: Product imports
   tags: [Import, ImportDraft, ImportPhoto, ProductFile]
-- name: Look after customers
+- name: Customers
   tags: [Customer, CustomerDirectory, CustomerOrder, CustomerClaims, CustomerRecord, CustomerGroup, GroupInvitation, CustomerImport, Directory]
-- name: Send and trace mails
+- name: Email
   tags: [Announcement, Notification, NewOrderRecipient, Suppression, SesNotification]
-- name: Report sales and payments
+- name: Reports
   tags: [Today, SalesReport, VatReport, Statement, PaymentDifference, SecondPayment]
-- name: Issue invoices
+- name: Invoices
   tags: [Invoice, OrderInvoice]
-- name: Set up the shop
+- name: Shop settings
   tags: [Shop, Settings, ShopPicture, Opening, Closure, Staff]
-- name: Connect a program
+- name: API keys and webhooks
   tags: [ApiKey, WebhookEndpoint, WebhookReceiver]
-- name: Operate the system
+- name: Operations
   tags: [Saga, DeadLetters, ShopAudit, Finding, Databases]

@@ -1,4 +1,5 @@
-/// The only way into the shop from outside: routing, identity and limits, the crowd and the pages.
+/// The API gateway, the shop's only public entry point: routing, authentication, rate limiting,
+/// admission control and the web pages.
 @NullMarked
 package com.winemall.gateway;
 

@@ -4,14 +4,21 @@ import com.winemall.contracts.CampaignId;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// A campaign, as all visitors see it.
+/// A coupon campaign.
 ///
-/// @param minimumSubtotal in minor units
-/// @param quantity coupons issued so far
-/// @param remaining coupons that a new customer could get at once
-/// @param waiting customers on the waitlist
-/// @param closedAt when an operator ended it, if one did
-/// @param lotteryHash of the secret that orders the claims of the last second before `validFrom`
+/// @param id the campaign ID
+/// @param name the campaign name
+/// @param discount the discount that a coupon gives
+/// @param minimumSubtotal the minimum order subtotal, in minor units of the shop's currency
+/// @param quantity the number of coupons issued so far
+/// @param remaining the number of coupons that can be claimed immediately
+/// @param waiting the number of customers on the waitlist
+/// @param validFrom the start of the validity period; absent if valid immediately
+/// @param validUntil the end of the validity period
+/// @param createdAt the creation time
+/// @param closedAt when staff ended the campaign early; otherwise absent
+/// @param lotteryHash the hash of the lottery secret, which orders the claims made in the last
+///   second before `validFrom`
 public record Campaign(
         CampaignId id,
         String name,

@@ -68,7 +68,7 @@ class CampaignController {
             summary = "Create a coupon campaign",
             description =
                     """
-                    The `type` of the discount is `AMOUNT` or `PERCENT`. A campaign has up to
+                    The discount `type` is `AMOUNT` or `PERCENT`. A campaign can have up to
                     1,000,000 coupons.
                     """)
     @RolesAllowed("ADMIN")
@@ -99,9 +99,14 @@ class CampaignController {
     }
 
     /// Resumes claims. A campaign pauses by itself when the counts in Redis and PostgreSQL differ.
+    ///
+    /// @param campaignId the campaign ID
     @Operation(
-            summary = "Resume a campaign that has paused",
-            description = "A campaign pauses by itself when Redis and PostgreSQL differ.")
+            summary = "Resume a coupon campaign",
+            description =
+                    """
+                    A campaign pauses automatically when its counts in Redis and PostgreSQL differ.
+                    """)
     @RolesAllowed("ADMIN")
     @ProblemCodes("404 CAMPAIGN_NOT_FOUND")
     @PostMapping("/{campaignId}/resume")
@@ -118,12 +123,14 @@ class CampaignController {
     /// Ends a campaign early, for example because it was leaked or has a mistyped discount. An
     /// order that uses a coupon at this moment keeps its discount; if it ends unpaid, a revoked
     /// coupon stays invalid.
+    ///
+    /// @param campaignId the campaign ID
     @Operation(
             summary = "End a coupon campaign",
             description =
                     """
-                    No more coupons can be claimed or issued. With `revoke`, the unused coupons
-                    become invalid.
+                    Stops further coupons from being claimed or issued. With `revoke`, also
+                    invalidates unused coupons.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes("404 CAMPAIGN_NOT_FOUND")
@@ -145,12 +152,14 @@ class CampaignController {
     }
 
     /// Answers 202, because the waitlist is served from the new coupons afterwards.
+    ///
+    /// @param campaignId the campaign ID
     @Operation(
             summary = "Add coupons to a campaign",
             description =
                     """
-                    The new coupons go to the waitlist first. The answer is `CAMPAIGN_NOT_OPEN`
-                    after the campaign's end.
+                    New coupons go to the waitlist first. Returns `CAMPAIGN_NOT_OPEN` if the
+                    campaign has ended.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes({"404 CAMPAIGN_NOT_FOUND", "409 CAMPAIGN_LIMIT_REACHED", "409 CAMPAIGN_NOT_OPEN"})
@@ -186,7 +195,7 @@ class CampaignController {
     }
 
     @Operation(
-            summary = "List the coupon campaigns",
+            summary = "List coupon campaigns",
             description =
                     """
                     Customers claim a coupon with `POST /api/coupon-campaigns/{campaignId}/claims`.
@@ -197,12 +206,13 @@ class CampaignController {
         return campaigns.page(paging);
     }
 
+    /// @param campaignId the campaign ID
     @Operation(
-            summary = "Get a coupon campaign",
+            summary = "Retrieve a coupon campaign",
             description =
                     """
-                    A claim shortly before the start takes part in a lottery, and `lotteryHash` is
-                    the hash of that lottery's secret.
+                    Claims made just before the start enter a lottery. `lotteryHash` is the hash of
+                    the lottery secret.
                     """)
     @PermitAll
     @ProblemCodes("404 CAMPAIGN_NOT_FOUND")
@@ -213,7 +223,10 @@ class CampaignController {
                 .orElseThrow(() -> CouponApiProblem.unknownCampaign(campaignId));
     }
 
-    /// @param revoke whether coupons that no order uses become invalid, too
+    /// A request to end a campaign early.
+    ///
+    /// @param reason why the campaign is ended
+    /// @param revoke whether to also invalidate unused coupons
     record CloseCampaign(
             @NotBlank
                     @Size(max = 500)
@@ -221,6 +234,8 @@ class CampaignController {
                     String reason,
             @Nullable Boolean revoke) {}
 
-    /// A request for more coupons.
+    /// A request to add coupons to a campaign.
+    ///
+    /// @param quantity the number of coupons to add
     record IssueCoupons(@NotNull @Min(1) @Max(Campaign.QUANTITY_MAX) Integer quantity) {}
 }

@@ -52,13 +52,14 @@ class CampaignReportController {
         this.receipts = receipts;
     }
 
+    /// @param campaignId the campaign ID
     @Operation(
-            summary = "Get the statistics of a campaign",
+            summary = "Retrieve campaign statistics",
             description =
                     """
-                    The answer has the counts `requests`, `admitted`, `waiting`, `duplicates` and
-                    `givenBack`, in total and for each second. Once the campaign has ended, `series`
-                    has only the last 90 days.
+                    Returns total and per-second counts of `requests`, `admitted`, `waiting`,
+                    `duplicates` and `givenBack`. After the campaign ends, `series` covers only the
+                    last 90 days.
                     """)
     @PermitAll
     @ProblemCodes("404 CAMPAIGN_NOT_FOUND")
@@ -67,9 +68,10 @@ class CampaignReportController {
         return statistics.of(pool(campaignId).poolId());
     }
 
+    /// @param campaignId the campaign ID
     @Operation(
-            summary = "Compare a campaign in Redis and in the database",
-            description = "The answer has the same counts from both, which should agree.")
+            summary = "Check a campaign's consistency",
+            description = "Returns the counts from Redis and PostgreSQL, which should match.")
     @RolesAllowed("ADMIN")
     @ProblemCodes("404 CAMPAIGN_NOT_FOUND")
     @GetMapping("/{campaignId}/audit")
@@ -80,12 +82,13 @@ class CampaignReportController {
 
     /// The log is available only after the last admission is written, because an unfinished log
     /// proves nothing.
+    ///
+    /// @param campaignId the campaign ID
     @Operation(
-            summary = "Download the admission log of a campaign",
+            summary = "Download a campaign's admission log",
             description =
                     """
-                    The log is available once the campaign has ended. `docs/admission-log.md`
-                    describes it.
+                    Available after the campaign ends. See `docs/admission-log.md` for the format.
                     """)
     @RolesAllowed("CUSTOMER")
     @ProblemCodes({"404 CAMPAIGN_NOT_FOUND", "409 CAMPAIGN_NOT_OVER"})
@@ -109,8 +112,8 @@ class CampaignReportController {
 
     /// The public keys that verify receipts, as a JWK set.
     @Operation(
-            summary = "Get the public keys of the receipts of claims",
-            description = "The answer is a JWK set.")
+            summary = "List claim receipt public keys",
+            description = "Returns a JSON Web Key Set (JWKS).")
     @PermitAll
     @GetMapping("/receipt-keys")
     Map<String, Object> receiptKeys() {

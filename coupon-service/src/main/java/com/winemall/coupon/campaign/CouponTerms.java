@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The terms of all coupons of a campaign.
 ///
-/// @param minimumSubtotal in minor units; a smaller order cannot use the coupon
+/// @param minimumSubtotal the minimum order subtotal, in minor units
 public record CouponTerms(Discount discount, long minimumSubtotal, Validity validity) {
 
     /// Reads columns of the table `campaign`.
@@ -26,8 +26,8 @@ public record CouponTerms(Discount discount, long minimumSubtotal, Validity vali
 
     /// When the coupons of a campaign can be claimed and used.
     ///
-    /// @param from null if always
-    /// @param until exclusive
+    /// @param from the start time, or null if unbounded
+    /// @param until the end time, exclusive
     public record Validity(@Nullable Instant from, Instant until) {
 
         public boolean hasBegunAt(Instant now) {

@@ -17,6 +17,14 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
+/// A request to create a coupon campaign.
+///
+/// @param name the campaign name
+/// @param discount the discount that a coupon gives
+/// @param minimumSubtotal the minimum order subtotal, in minor units of the shop's currency
+/// @param quantity the number of coupons to issue
+/// @param validFrom the start of the validity period; absent if valid immediately
+/// @param validUntil the end of the validity period
 record CreateCampaign(
         @NotBlank
                 @Size(max = 200)

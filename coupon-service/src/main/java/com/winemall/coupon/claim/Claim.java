@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A customer's request for a coupon.
 ///
-/// @param key null if the request has no `Idempotency-Key`
-/// @param arrivedAt at the gateway; null for now
+/// @param key the idempotency key, or null if the request has none
+/// @param arrivedAt the arrival time at the gateway; null for now
 public record Claim(
         CustomerId customerId, @Nullable IdempotencyKey key, @Nullable Instant arrivedAt) {}

@@ -40,15 +40,16 @@ class ClaimController {
         this.idempotency = idempotency;
     }
 
+    /// @param campaignId the campaign ID
     @Operation(
-            summary = "Claim a coupon, or a place on the waitlist for one",
+            summary = "Claim a coupon",
             description =
                     """
-                    The answer is 201 with the outcome `ASSIGNED` and a `couponCode`, or 202 with
-                    `WAITING` and a `position` on the waitlist. A repeated claim gets 200 with the
-                    current state. `CAMPAIGN_NOT_OPEN` is the answer before `validFrom`, after
-                    `validUntil` and while the campaign is paused. The answer is 503 while Redis is
-                    down.
+                    Returns 201 with the outcome `ASSIGNED` and a `couponCode`, or 202 with
+                    `WAITING` and a waitlist `position`. A retry returns 200 with the current state.
+
+                    Returns `CAMPAIGN_NOT_OPEN` before `validFrom`, after `validUntil` and while the
+                    campaign is paused, and 503 while Redis is unavailable.
                     """)
     @RolesAllowed("CUSTOMER")
     @ProblemCodes({
@@ -62,7 +63,7 @@ class ClaimController {
     @TakesIdempotencyKey
     @ApiResponse(
             responseCode = "200",
-            description = "Claimed before",
+            description = "Already claimed",
             content = @Content(schema = @Schema(implementation = ClaimResponse.class)))
     @ApiResponse(
             responseCode = "201",
@@ -79,9 +80,10 @@ class ClaimController {
         return claiming.answerAlone(campaignId, claiming.check(caller, campaign, key, null));
     }
 
+    /// @param campaignId the campaign ID
     @Operation(
-            summary = "Get the customer's claim",
-            description = "The answer has the customer's coupon, or the place on the waitlist.")
+            summary = "Retrieve your claim",
+            description = "Returns the current customer's coupon or waitlist position.")
     @RolesAllowed("CUSTOMER")
     @ProblemCodes({"404 CAMPAIGN_NOT_FOUND", "404 CLAIM_NOT_FOUND", "409 CAMPAIGN_NOT_OPEN"})
     @GetMapping("/me")
@@ -93,13 +95,11 @@ class ClaimController {
     }
 
     /// Leaves the waitlist.
+    ///
+    /// @param campaignId the campaign ID
     @Operation(
-            summary = "Leave the waitlist of a campaign",
-            description =
-                    """
-                    A customer who has a coupon gives it back with `DELETE /api/coupons/{code}`
-                    instead.
-                    """)
+            summary = "Leave a campaign's waitlist",
+            description = "To return an assigned coupon, use `DELETE /api/coupons/{code}`.")
     @RolesAllowed("CUSTOMER")
     @ProblemCodes("404 NOT_IN_QUEUE")
     @DeleteMapping("/me")
@@ -117,13 +117,15 @@ class ClaimController {
 
     /// The receipt has its own endpoint, because each signature is different and a repeated claim
     /// must get the same response.
+    ///
+    /// @param campaignId the campaign ID
     @Operation(
-            summary = "Get the signed receipt of the customer's claim",
+            summary = "Retrieve your claim receipt",
             description =
                     """
                     The receipt is a JWS (ES256) of `sub`, `pool`, `number`, `units`, `arrivedAt`
-                    and `admittedAt`. A customer without a coupon has none.
-                    `GET /api/coupon-campaigns/receipt-keys` has the keys that verify it.
+                    and `admittedAt`. It exists only for customers with a coupon. Verify it with the
+                    keys from `GET /api/coupon-campaigns/receipt-keys`.
                     """)
     @RolesAllowed("CUSTOMER")
     @ProblemCodes("404 CLAIM_NOT_FOUND")
@@ -139,6 +141,8 @@ class ClaimController {
                 CouponApiProblem.CLAIM_NOT_FOUND, "You have not claimed a coupon of this campaign");
     }
 
-    /// @param receipt a compact JWS
+    /// A signed admission receipt.
+    ///
+    /// @param receipt the receipt as a compact JWS
     record Receipt(String receipt) {}
 }

@@ -4,7 +4,11 @@ import com.winemall.contracts.CouponCode;
 import com.winemall.coupon.code.NormalizedCode;
 import org.jspecify.annotations.Nullable;
 
-/// @param position on the waitlist, from 1
+/// The result of a coupon claim.
+///
+/// @param outcome whether the customer received a coupon or joined the waitlist
+/// @param couponCode the coupon code; absent while on the waitlist
+/// @param position the waitlist position, starting at 1
 public record ClaimResponse(
         Outcome outcome, @Nullable CouponCode couponCode, @Nullable Long position) {
 

@@ -167,7 +167,8 @@ class CouponIssuer implements PoolOwner {
     /// Computes the version of an event, so that none has to be stored. It always grows, because a
     /// customer's later claim has a higher ticket, and the position of one ticket only falls.
     ///
-    /// @param position 0 once the customer has left the waitlist, with or without a coupon
+    /// @param position the waitlist position; 0 once the customer has left the waitlist, with or
+    ///   without a coupon
     private static long version(long ticket, long position) {
         return (ticket + 1) * POSITION_MAX - Math.min(position, POSITION_MAX - 1);
     }

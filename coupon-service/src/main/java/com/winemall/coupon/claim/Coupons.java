@@ -60,7 +60,7 @@ class Coupons {
                 () -> coupons.forEach(coupon -> newCodes.put(coupon.claimId(), coupon.code())));
     }
 
-    /// @param claimId of a committed admission
+    /// @param claimId the ID of a committed admission
     Optional<NormalizedCode> newCode(UUID claimId) {
         return Optional.ofNullable(newCodes.getIfPresent(claimId));
     }

@@ -24,9 +24,14 @@ class CustomerClaimsController {
     }
 
     /// Lists the customer's 20 newest claims.
+    ///
+    /// @param id the customer ID
     @Operation(
-            summary = "List a customer's coupons and places on their waitlists",
-            description = "The coupons are listed without their codes.")
+            summary = "List a customer's coupon claims",
+            description =
+                    """
+                    Returns the 20 most recent coupons and waitlist entries, without coupon codes.
+                    """)
     @RolesAllowed("SUPPORT")
     @GetMapping("/api/customers/{id}/claims")
     List<CustomerClaim> list(@PathVariable UUID id) {
@@ -62,8 +67,13 @@ class CustomerClaimsController {
                 .list();
     }
 
-    /// @param position on the waitlist; absent if the customer has the coupon
-    /// @param orderId that uses the coupon
+    /// A customer's coupon or waitlist entry, as shown to staff.
+    ///
+    /// @param campaignId the campaign ID
+    /// @param name the campaign name
+    /// @param validUntil the end of the validity period
+    /// @param position the waitlist position; absent if the customer has the coupon
+    /// @param orderId the ID of the order that uses the coupon, if any
     record CustomerClaim(
             UUID campaignId,
             String name,

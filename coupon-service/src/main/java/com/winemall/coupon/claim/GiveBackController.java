@@ -54,14 +54,16 @@ class GiveBackController {
         this.clock = clock;
     }
 
+    /// @param code the coupon code
     @Operation(
-            summary = "Give a coupon back",
+            summary = "Return a coupon",
             description =
                     """
-                    In a code, case and hyphens do not matter. The letters I and L are read as 1,
-                    and O as 0. A coupon cannot be given back while an order uses it. The answer is
-                    429 if, within 10 minutes, one account has sent 10 wrong codes (including those
-                    in orders) or one IP address has sent 100.
+                    Codes ignore case and hyphens; I and L are read as 1, and O as 0. A coupon
+                    cannot be returned while an order uses it.
+
+                    Returns 429 after 10 invalid codes per account (including those in orders) or
+                    100 per IP address within 10 minutes.
                     """)
     @RolesAllowed("CUSTOMER")
     @ProblemCodes({"404 COUPON_NOT_FOUND", "409 COUPON_IN_USE"})

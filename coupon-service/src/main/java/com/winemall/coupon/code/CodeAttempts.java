@@ -72,7 +72,8 @@ public class CodeAttempts implements RetentionPolicyProvider {
         return List.of(wrongCodes.retentionPolicy());
     }
 
-    /// @param wrongPerAddressMax within ten minutes; many customers may share an address
+    /// @param wrongPerAddressMax the maximum number of invalid codes per IP address within ten
+    ///   minutes; many customers may share an address
     @Validated
     @ConfigurationProperties("winemall.codes")
     record CodeAttemptSettings(@DefaultValue("100") @Min(1) int wrongPerAddressMax) {}

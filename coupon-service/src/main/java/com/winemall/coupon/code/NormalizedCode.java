@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 /// A coupon code: 16 symbols of Crockford's base 32. Typed codes may have lower case letters,
 /// hyphens, spaces, and letters that look like digits.
 ///
-/// @param symbols without hyphens, as stored
+/// @param symbols the code without hyphens, as stored
 public record NormalizedCode(String symbols) implements Comparable<NormalizedCode> {
 
     static final String ALPHABET = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";

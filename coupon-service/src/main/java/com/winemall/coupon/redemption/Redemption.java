@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// The state of an order's coupon. An order has at most one, so its id makes duplicated and
 /// reordered commands harmless.
 ///
-/// @param code null if the customer's text cannot be a code
+/// @param code the coupon code, or null if the input is malformed
 public record Redemption(OrderId orderId, @Nullable NormalizedCode code, State state) {
 
     Redemption to(State next) {
@@ -28,7 +28,7 @@ public record Redemption(OrderId orderId, @Nullable NormalizedCode code, State s
 
     public sealed interface State {
 
-        /// @param discount in minor units
+        /// @param discount the discount, in minor units
         record Redeemed(long discount, Instant since) implements State {}
 
         /// The coupon was refused. The refusal is final for this order.
@@ -37,7 +37,7 @@ public record Redemption(OrderId orderId, @Nullable NormalizedCode code, State s
         /// The order has ended. The row is kept, so that a `RedeemCoupon` that arrives after the
         /// `ReturnCoupon` is refused.
         ///
-        /// @param was null if the coupon was never redeemed
+        /// @param was the earlier redemption, or null if the coupon was never redeemed
         record Returned(@Nullable Redeemed was) implements State {}
     }
 }

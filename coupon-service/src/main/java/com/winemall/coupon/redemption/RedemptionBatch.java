@@ -24,8 +24,11 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Decides a batch of commands. The transaction holds the locks of all coupons in it. A repeated
-/// command gets the same reply as before.
+/// Checks, redeems and returns coupons for one batch of saga commands. Commands are idempotent: a
+/// duplicate redemption or return changes nothing.
+///
+/// Not thread-safe. An instance belongs to one transaction, which holds the locks on all its
+/// coupons.
 public final class RedemptionBatch {
 
     private final Instant now;
@@ -36,8 +39,9 @@ public final class RedemptionBatch {
     private final Map<CustomerId, Integer> wrongCodesLeft = new HashMap<>();
     private final Map<CustomerId, Integer> wrongCodes = new HashMap<>();
 
-    /// @param coupons the assigned ones among the commands' codes
-    /// @param redemptions of the commands' orders, and of all orders that use one of the coupons
+    /// @param coupons the assigned coupons that match the commands' codes
+    /// @param redemptions the redemptions the redemptions of the commands' orders, and of any order
+    ///   that uses one of the coupons
     public RedemptionBatch(
             Instant now, Collection<AssignedCoupon> coupons, Collection<Redemption> redemptions) {
         this.now = now;
@@ -45,7 +49,7 @@ public final class RedemptionBatch {
         redemptions.forEach(this::remember);
     }
 
-    /// The customers of new orders with a code that they do not have.
+    /// Returns the customers whose new orders use a code that they do not own.
     Set<CustomerId> customersWithWrongCodes(Collection<? extends CouponCommand> commands) {
         Set<CustomerId> customers = new HashSet<>();
         for (var command : commands) {
@@ -103,7 +107,7 @@ public final class RedemptionBatch {
         };
     }
 
-    /// Returns the subtotal that the command's coupon demands, or null if it demands none.
+    /// Returns the coupon's minimum subtotal in minor units, or null if it has none.
     private @Nullable Long minimumOf(RedeemCoupon command) {
         var coupon = couponOf(command);
         long minimum = coupon == null ? 0 : coupon.terms().minimumSubtotal();
@@ -121,7 +125,7 @@ public final class RedemptionBatch {
                 : new State.Redeemed(terms.discount().on(command.subtotal()), now);
     }
 
-    /// Why the customer cannot use the coupon now, whatever the order's price; null if it is fine.
+    /// Returns why the customer cannot use the coupon at any order value, or null if it is usable.
     private @Nullable CouponProblem problem(CouponCommand command, CustomerId customer) {
         var coupon = couponOf(command, customer);
         if (coupon == null) {
@@ -155,8 +159,8 @@ public final class RedemptionBatch {
                 : CouponProblem.UNKNOWN;
     }
 
-    /// Succeeds even if the order has no redemption, because the saga also compensates steps whose
-    /// reply it has not seen.
+    /// Compensates a redemption. The saga also compensates steps whose reply it has not seen, so a
+    /// missing redemption is stored as a tombstone that rejects the late command.
     private CouponReply giveBack(ReturnCoupon command) {
         var redemption = redemptions.get(command.orderId());
         if (redemption == null) {

@@ -33,8 +33,8 @@ class OwnCouponController {
 
     /// Newest first, including used and expired ones.
     @Operation(
-            summary = "List the customer's coupons",
-            description = "An order takes the code of one of these coupons as its `couponCode`.")
+            summary = "List your coupons",
+            description = "To redeem a coupon, send its code as an order's `couponCode`.")
     @RolesAllowed("CUSTOMER")
     @GetMapping("/api/coupons")
     PageOf<OwnCoupon> own(Caller caller, @Valid Paging paging) {
@@ -86,8 +86,16 @@ class OwnCouponController {
                 terms.validity().until());
     }
 
-    /// @param minimumSubtotal in minor units
-    /// @param used whether an order uses it; an order that ends unpaid gives it back
+    /// A coupon owned by the current customer.
+    ///
+    /// @param code the code to send as an order's `couponCode`
+    /// @param campaignId the campaign ID
+    /// @param discount the discount that a coupon gives
+    /// @param minimumSubtotal the minimum order subtotal, in minor units of the shop's currency
+    /// @param used whether an order uses the coupon; an order that ends unpaid releases it
+    /// @param usedByOrder the ID of the order that uses the coupon, if any
+    /// @param validFrom the start of the validity period; absent if valid immediately
+    /// @param validUntil the end of the validity period
     record OwnCoupon(
             CouponCode code,
             CampaignId campaignId,

@@ -36,7 +36,7 @@ final class ServiceRunner {
 
     private volatile Attempt last = new Attempt(0, null);
 
-    /// @param arguments of the program
+    /// @param arguments the command-line arguments
     /// @param starting a permit is held while the service starts
     ServiceRunner(
             Service service,
@@ -142,8 +142,8 @@ final class ServiceRunner {
         }
     }
 
-    /// @param number of the request that this attempt answers
-    /// @param context null if the start failed
+    /// @param number the number of the request that triggered this attempt
+    /// @param context the application context; null if startup failed
     private record Attempt(int number, @Nullable ConfigurableApplicationContext context) {
 
         void close() {

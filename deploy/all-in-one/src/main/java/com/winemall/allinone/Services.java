@@ -14,8 +14,8 @@ public final class Services {
 
     private final List<ServiceRunner> runners;
 
-    /// @param arguments as described in [AllInOne]
-    /// @param initializer is applied to the context of each service before it starts
+    /// @param arguments the command-line arguments, as described in [AllInOne]
+    /// @param initializer the initializer applied to each service's context before it starts
     public Services(
             String[] arguments,
             ApplicationContextInitializer<GenericApplicationContext> initializer) {

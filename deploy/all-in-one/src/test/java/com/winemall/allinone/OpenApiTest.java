@@ -20,7 +20,6 @@ import io.swagger.v3.oas.models.media.Schema;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -80,9 +79,12 @@ class OpenApiTest {
                         context -> context.getEnvironment().getPropertySources().addLast(defaults))
                 .withPropertyValues("springdoc.writer-with-order-by-keys=true")
                 .withInitializer(AllControllers::addTo)
+                .withBean(WebhookDescriptions.class)
+                // Order matters: this describes the webhook payloads added above, and
+                // ProductSchemas copies its descriptions.
+                .withBean(JavadocDescriptions.class, new JavadocReader(Path.of("../..")))
                 .withBean(ProductSchemas.class)
                 .withBean(SettingSchemas.class)
-                .withBean(WebhookDescriptions.class)
                 .withBean(NameRecorder.class)
                 .withBean(ConstraintSchemas.class)
                 .run(context ->
@@ -163,19 +165,10 @@ class OpenApiTest {
     @Test
     void only_the_optional_lists_of_requests_are_marked_so_that_clients_leave_them_out()
             throws IOException {
-        List<String> marked = new ArrayList<>();
-        Yaml31.mapper()
-                .readTree(yaml)
-                .at("/components/schemas")
-                .forEachEntry((name, schema) ->
-                        schema.path("properties")
-                                .forEachEntry((field, value) -> {
-                                    if (value.path("x-nullable").asBoolean()) {
-                                        marked.add(name + "." + field);
-                                    }
-                                }));
+        var fields = fields();
 
-        assertThat(marked)
+        assertThat(fields.keySet())
+                .filteredOn(name -> fields.get(name).path("x-nullable").asBoolean())
                 .contains(
                         "ProductChange.grapes",
                         "NewRefund.lines",
@@ -183,6 +176,34 @@ class OpenApiTest {
                         "NewEvent.items",
                         "WayForm.groupIds")
                 .doesNotContain("NewOrder.lines", "NewRefund.amount", "OrderView.bought");
+    }
+
+    @Test
+    void every_schema_field_and_parameter_has_a_description() throws IOException {
+        var elements = fields();
+        Yaml31.mapper().readTree(yaml).at("/components/schemas").forEachEntry(elements::put);
+        calls().forEach((call, operation) ->
+                operation
+                        .path("parameters")
+                        .forEach(it -> elements.put(call + " " + it.get("name").asText(), it)));
+
+        assertThat(elements.keySet())
+                .contains("RefundView", "RefundView.delivery", "GET /api/orders/{id} id")
+                .filteredOn(name -> !elements.get(name).has("description"))
+                .as("give them Javadoc, or a @param tag")
+                .isEmpty();
+    }
+
+    @Test
+    void every_amount_names_its_unit() throws IOException {
+        var fields = fields();
+
+        assertThat(fields.keySet())
+                .filteredOn(name -> name.matches("(?i).*(amount|price|fee|subtotal|discount)"))
+                .filteredOn(name -> fields.get(name).path("format").asText().equals("int64"))
+                .isNotEmpty()
+                .allMatch(name ->
+                        fields.get(name).path("description").asText().contains("minor unit"));
     }
 
     @Test
@@ -262,6 +283,20 @@ class OpenApiTest {
                                 calls.put(
                                         method.toUpperCase(Locale.ROOT) + " " + path, operation)));
         return calls;
+    }
+
+    /// Returns the fields of all schemas by names such as `OrderView.total`.
+    private static Map<String, JsonNode> fields() throws IOException {
+        Map<String, JsonNode> fields = new LinkedHashMap<>();
+        Yaml31.mapper()
+                .readTree(yaml)
+                .at("/components/schemas")
+                .forEachEntry((name, schema) ->
+                        schema.findValues("properties")
+                                .forEach(it ->
+                                        it.forEachEntry((field, value) ->
+                                                fields.put(name + "." + field, value))));
+        return fields;
     }
 
     private static Stream<JsonNode> operations() throws IOException {

@@ -13,7 +13,8 @@ final class Labels {
         return labels.entrySet().containsAll(Resource.texts(selector).entrySet());
     }
 
-    /// @param selector with `matchLabels` and `matchExpressions`; an empty one matches everything
+    /// @param selector a label selector with `matchLabels` and `matchExpressions`; an empty one
+    ///   matches everything
     static boolean select(JsonNode selector, Map<String, String> labels) {
         return match(selector.path("matchLabels"), labels)
                 && selector.path("matchExpressions")

@@ -86,7 +86,7 @@ final class Manifests {
 
     /// Returns the policies that restrict a workload.
     ///
-    /// @param type `Ingress` or `Egress`
+    /// @param type the policy type, `Ingress` or `Egress`
     Stream<Resource> policies(Workload workload, String type) {
         return all("NetworkPolicy")
                 .filter(policy ->

@@ -26,8 +26,8 @@ import java.util.regex.Pattern;
 
 /// Facts about a service, from its settings and class files.
 ///
-/// @param port of the service
-/// @param database of the service, or empty
+/// @param port the service's port
+/// @param database the service's database name, or empty
 /// @param settings all its settings
 /// @param defaults the values in its files, and the defaults of our own settings
 /// @param meters the texts in its classes that can name a metric, in the spelling of Prometheus

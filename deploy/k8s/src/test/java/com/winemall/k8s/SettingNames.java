@@ -11,8 +11,8 @@ final class SettingNames {
     private final Set<String> variables;
     private final Set<String> maps;
 
-    /// @param names as written in configuration files
-    /// @param maps those that are maps with any keys
+    /// @param names the setting names, as written in configuration files
+    /// @param maps the settings that are maps with arbitrary keys
     SettingNames(Collection<String> names, Collection<String> maps) {
         this.variables =
                 names.stream().map(SettingNames::variable).collect(Collectors.toUnmodifiableSet());

@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 
 /// What the code says about the services, to compare the manifests with.
 ///
-/// @param services by module name
-/// @param images built by `deploy/images/build`
+/// @param services the services, by module name
+/// @param images the images built by `deploy/images/build`
 record Shop(List<ServiceCode> services, Set<String> images) {
 
     private static final Pattern MODULE = Pattern.compile("<module>([^<]+)</module>");

@@ -29,7 +29,7 @@ final class Terminal implements AutoCloseable {
     private final Path directory;
     private final List<String> namespaces = new ArrayList<>();
 
-    /// @param directory is empty, and stands in for the project's root directory
+    /// @param directory an empty directory that stands in for the project root
     Terminal(Path directory) throws IOException {
         var kubeconfig = System.getProperty("winemall.kubeconfig", "");
         assumeTrue(!kubeconfig.isBlank(), "Name a cluster with -Dwinemall.kubeconfig=FILE");

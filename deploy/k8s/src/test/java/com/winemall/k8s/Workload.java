@@ -13,7 +13,7 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 /// A resource with pods, or one from which an operator creates pods.
 ///
 /// @param resource the resource itself
-/// @param labels of its pods
+/// @param labels the pod labels
 /// @param pod the pods' specification; empty if an operator creates them
 /// @param operated whether an operator creates the pods
 record Workload(Resource resource, Map<String, String> labels, JsonNode pod, boolean operated) {

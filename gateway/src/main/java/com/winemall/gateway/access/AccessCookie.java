@@ -9,7 +9,8 @@ import org.springframework.http.server.reactive.ServerHttpRequest;
 import org.springframework.web.util.pattern.PathPattern;
 import org.springframework.web.util.pattern.PathPatternParser;
 
-/// Login by cookie, for browsers. user-service sets the cookies at `/api/session`.
+/// Cookie authentication and CSRF protection for browsers. user-service sets the cookies at
+/// `/api/session`.
 public final class AccessCookie {
 
     /// The pattern matches the decoded path, as the routes and user-service do.
@@ -50,15 +51,15 @@ public final class AccessCookie {
         return isSameOrigin(request.getMethod(), headers, headers.getFirst(HttpHeaders.HOST));
     }
 
-    /// Whether the cookies of this request may be used.
+    /// Whether the request passes the CSRF check, so that its cookies can be trusted.
     public static boolean isSameOrigin(NettyExchange exchange) {
         var origin = exchange.origin();
         return isSameOrigin(
                 exchange.method(), exchange.headers(), origin.substring(origin.indexOf("//") + 2));
     }
 
-    /// Browsers attach cookies to requests that other sites start. Requests that change something,
-    /// and WebSockets, are therefore accepted from our own pages only.
+    /// CSRF protection. Browsers attach cookies to cross-site requests, so state-changing requests
+    /// and WebSocket handshakes must be same-origin.
     private static boolean isSameOrigin(
             HttpMethod method, HttpHeaders headers, @Nullable String host) {
         if (method.equals(HttpMethod.GET) && headers.getUpgrade() == null) {

@@ -8,7 +8,7 @@ import org.springframework.http.server.reactive.ServerHttpRequest;
 import org.springframework.security.oauth2.jwt.Jwt;
 import org.springframework.web.server.ServerWebExchange;
 
-/// The access token of a request.
+/// Reads a request's access token (JWT).
 public final class AccessToken {
 
     /// The attribute in which [AuthenticationFilter] leaves the token.
@@ -27,13 +27,13 @@ public final class AccessToken {
         return Client.of(exchange.getRequest(), token == null ? null : token.getSubject());
     }
 
-    /// Whether a verified token has any role beside that of a customer.
+    /// Whether a verified token has any role other than customer.
     public static boolean isOfStaff(Jwt token) {
         return token.getClaims().get("roles") instanceof List<?> roles
                 && roles.stream().anyMatch(role -> !Role.CUSTOMER.name().equals(role));
     }
 
-    /// Reads the token of a request that changes something, without verifying it.
+    /// Reads the token of a state-changing request, without verifying it.
     ///
     /// @return null if there is no token, or if it is in the cookie of a cross-site request
     public static @Nullable String of(ServerHttpRequest request) {

@@ -20,8 +20,8 @@ import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Exchanges API keys for access tokens, so that the services know only one kind of caller. The
-/// tokens are verified and revoked like those of members (ADR 89).
+/// Exchanges API keys for JWTs (token exchange), so that services handle only one kind of
+/// credential. These tokens are verified and revoked like members' tokens (ADR 89).
 @Component
 class ApiKeyTokens {
 
@@ -31,8 +31,8 @@ class ApiKeyTokens {
             new Upstream(UpstreamService.USER_SERVICE, TimeoutProfile.LIVE);
     private static final int KEYS_MAX = 10_000;
 
-    /// A token is renewed long before it expires, so that its key outlasts an outage of
-    /// user-service.
+    /// Refresh-ahead: a token is renewed long before it expires, so its key survives a user-service
+    /// outage.
     private static final Duration RENEWAL_INTERVAL = Duration.ofMinutes(1);
 
     private final Function<byte[], Mono<ServiceCalls.Response>> userService;
@@ -40,8 +40,8 @@ class ApiKeyTokens {
     private final Ticker ticker;
     private final JsonMapper json;
 
-    /// Refusals are cached, too. A program that repeats a revoked key then leaves the attempts of
-    /// its address to the other programs there.
+    /// Rejections are cached too (negative caching), so an integration that retries a revoked key
+    /// does not exhaust the rate limit of its IP address.
     private final AsyncCache<String, Exchanged> known;
 
     @Autowired
@@ -70,7 +70,7 @@ class ApiKeyTokens {
                         .buildAsync();
     }
 
-    /// Whether user-service has been asked about this key lately.
+    /// Whether the result for this key is cached.
     boolean knows(String key) {
         return known.asMap().containsKey(key);
     }
@@ -93,7 +93,7 @@ class ApiKeyTokens {
         return verifier.apply(token);
     }
 
-    /// Completes empty if user-service gives no answer, which is not cached.
+    /// Completes empty if user-service does not respond. That result is not cached.
     private Mono<Exchanged> exchange(String key) {
         var body = json.writeValueAsBytes(new KeyExchange.Request(key));
         return userService
@@ -102,7 +102,7 @@ class ApiKeyTokens {
                 .doOnError(failure ->
                         log.atWarn()
                                 .addKeyValue("reason", failure.toString())
-                                .log("API key not exchanged for an access token"))
+                                .log("API key exchange failed"))
                 .onErrorComplete();
     }
 
@@ -114,7 +114,7 @@ class ApiKeyTokens {
         return new Exchanged(answer.accessToken(), new AtomicLong(ticker.read()));
     }
 
-    /// @param token null if the key was refused
+    /// @param token the access token; null if the key was rejected
     private record Exchanged(@Nullable String token, AtomicLong askedAtNanos) {
 
         /// Returns true for one request in each interval.

@@ -23,8 +23,8 @@ import org.springframework.stereotype.Component;
 import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Mono;
 
-/// Authenticates the caller and applies rate limits before a request is routed. The services verify
-/// the token again and decide what the caller may do.
+/// Authenticates the caller and applies rate limits before routing. Each service verifies the JWT
+/// again and handles authorisation.
 @Component
 class AuthenticationFilter implements GlobalFilter, Ordered {
 
@@ -98,9 +98,9 @@ class AuthenticationFilter implements GlobalFilter, Ordered {
                 () -> PublicPaths.include(request));
     }
 
-    /// Rate limits also apply to rejected callers, because they may be guessing tokens. Requests
-    /// for photos count only against the limit of the address, because the photos of one page would
-    /// use up a customer's limit.
+    /// Rate limits also apply to rejected callers, to slow brute-force attacks. Photo requests
+    /// count only against the per-IP limit, because one page of photos would exhaust a customer's
+    /// limit.
     private Mono<Permit> acquire(Identity identity, ServerWebExchange exchange) {
         var isPhoto = PublicPaths.isPhoto(exchange.getRequest());
         var customer = identity instanceof Customer known && !isPhoto ? known.id() : null;

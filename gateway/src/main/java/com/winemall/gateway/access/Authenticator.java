@@ -13,7 +13,7 @@ import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
-/// Finds out who has sent an access token.
+/// Verifies a JWT and resolves the caller's identity. Thread-safe and non-blocking.
 @Component
 public class Authenticator {
 
@@ -50,7 +50,7 @@ public class Authenticator {
                         : new Identity.Anonymous());
     }
 
-    /// The member who is logged in by the cookie of a request for a document, if there is one.
+    /// Returns the member authenticated by a document request's cookie, if any.
     public Mono<Optional<Jwt>> memberOf(@Nullable String cookie) {
         return cookie == null
                 ? Mono.just(Optional.empty())

@@ -4,7 +4,7 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 
-/// Access tokens that clients send in a header.
+/// Extracts bearer tokens from request headers.
 final class BearerToken {
 
     private static final String SCHEME = "Bearer ";

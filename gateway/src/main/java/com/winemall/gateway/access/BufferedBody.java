@@ -10,9 +10,8 @@ import org.springframework.core.io.buffer.DataBufferUtils;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/// A request body in the gateway's memory. Its bytes are taken from a quota before they are
-/// allocated. Each piece is copied to the heap as it arrives, because a piece of a few bytes would
-/// keep a whole buffer of direct memory.
+/// A request body buffered in memory. Bytes are charged to a quota before allocation. Each chunk is
+/// copied to the heap on arrival, because even a tiny chunk would pin a whole direct buffer.
 final class BufferedBody {
 
     private static final byte[] NONE = {};
@@ -24,7 +23,7 @@ final class BufferedBody {
     private int size;
     private boolean isClosed;
 
-    /// @param quota takes the given number of bytes, or throws [QuotaExceeded]
+    /// @param quota a function that leases the given number of bytes, or throws [QuotaExceeded]
     BufferedBody(int limit, IntFunction<Quota.Lease> quota) {
         this.limit = limit;
         this.quota = quota;
@@ -33,7 +32,7 @@ final class BufferedBody {
     /// Reads the body. The result fails with [QuotaExceeded], with [DataBufferLimitException]
     /// beyond the limit, and with a [TimeoutException] if the whole body has not arrived in time.
     ///
-    /// @param length as the client has announced it; zero for a chunked body
+    /// @param length the `Content-Length` in bytes; zero for a chunked body
     Mono<Void> read(Flux<DataBuffer> pieces, int length, Duration timeout) {
         return Mono.fromRunnable(() -> grow(length))
                 .thenMany(pieces.map(this::append))
@@ -49,7 +48,7 @@ final class BufferedBody {
         return bytes;
     }
 
-    /// Forgets the body and gives its bytes back.
+    /// Discards the body and releases its quota.
     synchronized void close() {
         isClosed = true;
         bytes = NONE;

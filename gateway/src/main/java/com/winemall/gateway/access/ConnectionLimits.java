@@ -19,7 +19,7 @@ class ConnectionLimits implements NettyServerCustomizer {
     private static final int CONNECTIONS_MAX = 60_000;
     private static final int PER_ADDRESS_MAX = 3_000;
 
-    /// This is more than one address may have, so it cannot push out the connections of all others.
+    /// Exceeds the per-IP limit, so one address cannot evict all other connections.
     private static final int IDLE_MAX = 4_000;
 
     private static final AttributeKey<Boolean> DIRECT = AttributeKey.valueOf("winemall.direct");

@@ -20,9 +20,9 @@ import org.springframework.web.server.WebFilter;
 import org.springframework.web.server.WebFilterChain;
 import reactor.core.publisher.Mono;
 
-/// Answers preflight requests, and adds the CORS headers to the responses of Spring's routes.
-/// Direct responses have none, because other origins need only the WebSocket, to which CORS does
-/// not apply. [OriginFilter] has refused unknown origins before.
+/// Handles CORS preflight requests and adds CORS headers on Spring's routes. Direct routes send
+/// none: other origins need only the WebSocket, to which CORS does not apply. [OriginFilter] has
+/// already rejected unknown origins.
 @Component
 @Order(Ordered.HIGHEST_PRECEDENCE + 1)
 class CorsResponses implements WebFilter {
@@ -30,7 +30,7 @@ class CorsResponses implements WebFilter {
     private final CorsProcessor processor = new DefaultCorsProcessor();
     private final CorsConfiguration cors = new CorsConfiguration();
 
-    /// Mail programs that run in a browser unsubscribe from their own origin (RFC 8058).
+    /// Webmail clients send one-click unsubscribe requests from their own origin (RFC 8058).
     private final CorsConfiguration anyOrigin = new CorsConfiguration().applyPermitDefaultValues();
 
     private final ProblemWriter problems;

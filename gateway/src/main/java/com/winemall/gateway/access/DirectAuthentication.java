@@ -22,7 +22,7 @@ public class DirectAuthentication {
         this.limits = limits;
     }
 
-    /// Refuses the request, or lets the route serve it.
+    /// Rejects the request, or lets the route serve it.
     ///
     /// @param isPublic whether the request needs no access token
     public Mono<Void> admit(NettyExchange exchange, boolean isPublic, Admitted then) {
@@ -61,10 +61,10 @@ public class DirectAuthentication {
                 });
     }
 
-    /// What a route does for a caller who is admitted.
+    /// The handler for an admitted request.
     public interface Admitted {
 
-        /// @param token verified; null for a visitor who is not logged in
+        /// @param token the verified JWT; null for an anonymous visitor
         Mono<Void> serve(@Nullable Jwt token);
     }
 }

@@ -8,8 +8,8 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
-/// Refuses a request whose headers a service would not accept, or that asks for a WebSocket where
-/// there is none.
+/// Rejects requests with oversized headers, and WebSocket upgrades on routes that do not support
+/// them.
 @Component
 @Order(6)
 class HeaderLimits implements RequestFilter {
@@ -35,7 +35,7 @@ class HeaderLimits implements RequestFilter {
                 : next.filter(exchange);
     }
 
-    /// Cookies are not counted, because only the calls of a session pass them on.
+    /// Cookies are not counted, because they are forwarded only to the session endpoints.
     static boolean areExceeded(String url, HttpHeaders request) {
         int headers = 0;
         int characters = url.length();

@@ -3,10 +3,10 @@ package com.winemall.gateway.access;
 import java.util.Objects;
 import org.springframework.security.oauth2.jwt.Jwt;
 
-/// What a request's access token says about the caller.
+/// The result of authenticating a request.
 public sealed interface Identity {
 
-    /// @param token verified, and with a subject
+    /// @param token the verified JWT, which has a subject
     record Customer(Jwt token) implements Identity {
 
         public String id() {
@@ -26,13 +26,13 @@ public sealed interface Identity {
         public static final String REFUSAL = "The access token is invalid or expired";
     }
 
-    /// The token is in a cookie, but another site started the request.
+    /// The token is in the cookie of a cross-site request (possible CSRF).
     record CrossSiteRequest() implements Identity {
 
         public static final String REFUSAL =
                 "Cookies are accepted only with requests from the shop's own pages";
     }
 
-    /// user-service does not answer, so the token or the API key cannot be checked.
+    /// user-service is unavailable, so the token or API key cannot be verified.
     record KeysUnavailable() implements Identity {}
 }

@@ -8,9 +8,9 @@ import reactor.netty.Connection;
 import reactor.netty.ConnectionObserver;
 import reactor.netty.http.server.HttpServerState;
 
-/// Closes the connection that has waited longest for its next request, if too many wait. A browser
-/// keeps the connections that loaded its page beside its WebSocket, so a crowd would otherwise need
-/// at least twice as many open files as it has pages.
+/// Evicts the least recently used keep-alive connection when too many are idle. Browsers keep their
+/// HTTP connections open next to the WebSocket, which would otherwise at least double the file
+/// descriptors needed.
 final class IdleConnections implements ConnectionObserver {
 
     private final SequencedSet<Channel> idle = new LinkedHashSet<>();

@@ -8,8 +8,8 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 
-/// Token buckets in this gateway's memory, for direct routes and for the time in which Redis does
-/// not answer. They start full, and a client that reaches several gateways has a bucket in each.
+/// In-memory token buckets, used for direct routes and as the fallback while Redis is unavailable.
+/// They start full, and each gateway instance has its own. Thread-safe.
 final class LocalBuckets {
 
     private static final int BUCKETS_MAX = 50_000;

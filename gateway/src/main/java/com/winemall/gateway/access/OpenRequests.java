@@ -10,12 +10,11 @@ import org.springframework.stereotype.Component;
 import reactor.core.Disposables;
 import reactor.core.publisher.Mono;
 
-/// Limits what one address can hold before the gateway knows who is logged in. That includes the
-/// requests for documents, which have no rate limit, and those that wait for a check of their
-/// token.
+/// A per-IP bulkhead for in-flight requests, applied before authentication. It covers document
+/// requests, which have no rate limit, and requests awaiting token verification.
 ///
-/// It also puts the [Client] into Reactor's context, so that the calls which a document needs are
-/// taken from that client's share.
+/// It also puts the [Client] into the Reactor context, so that a document's upstream requests count
+/// against that client's quota.
 @Component
 @Order(4)
 class OpenRequests implements RequestFilter {

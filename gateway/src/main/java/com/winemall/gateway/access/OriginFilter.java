@@ -13,9 +13,8 @@ import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
-/// Refuses the requests of other sites' pages, unless `winemall.cors` allows their origin. Behind a
-/// misconfigured proxy, requests of the shop's own pages look like cross-origin requests, so a
-/// refusal says which setting to change.
+/// Rejects cross-origin requests unless `winemall.cors` allows the origin. Behind a misconfigured
+/// proxy the shop's own requests look cross-origin, so the error names the setting to change.
 @Component
 @Order(5)
 class OriginFilter implements RequestFilter {

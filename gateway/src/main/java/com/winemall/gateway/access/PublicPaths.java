@@ -8,7 +8,7 @@ import org.springframework.http.server.reactive.ServerHttpRequest;
 import org.springframework.web.util.pattern.PathPattern;
 import org.springframework.web.util.pattern.PathPatternParser;
 
-/// Requests that need no access token.
+/// The allowlist of endpoints that need no access token.
 public final class PublicPaths {
 
     private static final List<PathPattern> PHOTOS = patterns("/api/products/*/photo/*");
@@ -38,8 +38,8 @@ public final class PublicPaths {
     private static final List<PathPattern> POST =
             patterns("/api/users", "/api/users/confirmations", "/api/addresses/quotes");
 
-    /// These paths are for logins, and for calls that have a signature instead of a token: those of
-    /// the supplier, the payment provider and Amazon SES.
+    /// Login endpoints, and the webhooks of the supplier, the payment provider and Amazon SES,
+    /// which authenticate by signature.
     private static final List<PathPattern> ANY_METHOD =
             patterns(
                     "/api/auth/**",
@@ -67,7 +67,7 @@ public final class PublicPaths {
         return method.equals(HttpMethod.POST) && matches(POST, path);
     }
 
-    /// Whether the request follows a link in a mail, whose token is all that authorizes it.
+    /// Whether this is an email's unsubscribe link, which is authorised by its token alone.
     static boolean isUnsubscribeLink(PathContainer path) {
         return matches(UNSUBSCRIBE_LINKS, path);
     }

@@ -11,8 +11,9 @@ import java.util.List;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
-/// Token buckets for each customer and each address, checked with one call to Redis. While Redis is
-/// down or slow, each gateway applies the same limits by itself ([LocalBuckets]).
+/// A token bucket rate limiter per customer and per IP address, checked in one Redis round trip.
+/// While Redis is down or slow, each gateway falls back to [LocalBuckets] with the same limits.
+/// Thread-safe.
 @Component
 public class RateLimiter {
 
@@ -48,14 +49,14 @@ public class RateLimiter {
                 .map(RateLimiter::permit);
     }
 
-    /// Like [#acquire], with buckets that only this gateway has. This is for the requests that each
-    /// visitor of a crowd sends, which cost less than a call to Redis.
+    /// Like [#acquire], with in-memory buckets. Used on hot paths, where serving the request costs
+    /// less than a Redis round trip.
     public Permit acquireLocally(Client client) {
         return permit(local.take(bucketsOf(client, false)));
     }
 
-    /// Like [#acquireLocally], with a bucket for renewals alone. A renewal has no access token, so
-    /// it would otherwise compete with all that the visitors at its address request.
+    /// Like [#acquireLocally], with a dedicated bucket for token refreshes. A refresh has no access
+    /// token, so it would otherwise compete with all anonymous traffic from its IP address.
     public Permit acquireRenewal(Client client) {
         var address = new Limit("a:r:" + client.network(), settings.ordinary().address());
         return permit(local.take(List.of(address)));
@@ -68,8 +69,8 @@ public class RateLimiter {
         return permit(local.take(List.of(address)));
     }
 
-    /// Limits the API keys that this gateway has to ask user-service about. An address may try as
-    /// many as passwords, but from another bucket, so that a wrong key locks no person out.
+    /// Rate-limits lookups of uncached API keys. The rate is that of password attempts, but the
+    /// bucket is separate, so an invalid key cannot block logins.
     public Permit acquireKeyExchange(Client client) {
         var address = new Limit("a:k:" + client.network(), settings.credentials().address());
         var all = new Limit("k", settings.ordinary().address());
@@ -90,7 +91,7 @@ public class RateLimiter {
         return wait.isZero() ? new Permit.Granted() : new Permit.Later(wait);
     }
 
-    /// Whether a request may go on.
+    /// The result of a rate limit check.
     public sealed interface Permit {
 
         record Granted() implements Permit {}

@@ -25,11 +25,11 @@ import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/// Reads a request's body, up to a size, before a service is called: a slow client costs no
-/// connection to the service and does not open its circuit breaker.
+/// Buffers the request body, up to a size limit, before proxying. A slow client therefore holds no
+/// upstream connection and cannot trip a circuit breaker.
 ///
-/// Short bodies, long bodies and files each have a quota. Entries, orders and payments are short,
-/// so long bodies cannot take their room.
+/// Small bodies, large bodies and files have separate bulkheads, so uploads cannot starve entries,
+/// orders and payments.
 @Component
 public class RequestBodyFilter implements GlobalFilter, Ordered {
 
@@ -37,7 +37,7 @@ public class RequestBodyFilter implements GlobalFilter, Ordered {
     private static final int SHORT_BYTES_MAX = 4 * 1024;
     private static final int BYTES_MAX = 256 * 1024;
 
-    /// The limit of a file that staff import. The services have the same one.
+    /// The size limit for staff imports, which matches the services' limit.
     private static final int FILE_BYTES_MAX = 16 * 1024 * 1024;
 
     private static final Set<String> FILE_TYPES = Set.of("application/octet-stream", "text/csv");
@@ -67,7 +67,7 @@ public class RequestBodyFilter implements GlobalFilter, Ordered {
     /// Reads the body and passes it on. If the body is too large or incomplete, it responds with a
     /// problem document instead. The result fails with [QuotaExceeded] if there is no room for it.
     ///
-    /// @param then is given the body, and an exchange from which it can be read again
+    /// @param then the callback, which receives the body and an exchange that can replay it
     public Mono<Void> read(
             ServerWebExchange exchange, BiFunction<ServerWebExchange, byte[], Mono<Void>> then) {
         var headers = exchange.getRequest().getHeaders();

@@ -25,8 +25,8 @@ import reactor.core.Disposables;
 import reactor.core.publisher.Mono;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The access tokens that user-service has revoked. New revocations are read every second, and the
-/// known ones stay in force while user-service is down.
+/// The JWT denylist, polled from user-service every second. Known revocations stay in force while
+/// user-service is down. Thread-safe.
 @Component
 public class Revocations {
 
@@ -36,10 +36,10 @@ public class Revocations {
             new Upstream(UpstreamService.USER_SERVICE, TimeoutProfile.LIVE);
     private static final Duration READ_INTERVAL = Duration.ofSeconds(1);
 
-    /// Each reading overlaps the one before, because a revocation is committed after it is dated.
+    /// Polls overlap, because a revocation commits after its timestamp is taken.
     private static final Duration OVERLAP = Duration.ofSeconds(10);
 
-    /// The whole list makes up for a commit that took longer than the overlap.
+    /// A periodic full reload catches commits that took longer than the overlap.
     private static final Duration WHOLE_LIST_INTERVAL = Duration.ofMinutes(1);
 
     /// A revocation is kept for longer than any access token is valid.
@@ -56,7 +56,7 @@ public class Revocations {
     private final AtomicBoolean isFailing = new AtomicBoolean();
     private Disposable reading = Disposables.disposed();
 
-    /// When the last successful readings began. The whole list is due at the start.
+    /// When the last successful polls began. A full reload is due at startup.
     private volatile long readAtNanos = System.nanoTime() - WHOLE_LIST_INTERVAL.toNanos();
 
     private volatile long wholeListAtNanos = readAtNanos;
@@ -66,7 +66,9 @@ public class Revocations {
         this.json = json;
     }
 
-    /// @param token verified
+    /// Whether the token is revoked.
+    ///
+    /// @param token a verified JWT
     public boolean include(Jwt token) {
         var revocation =
                 token.getClaims().get(JwtClaimNames.SUB) instanceof String id
@@ -80,7 +82,7 @@ public class Revocations {
         return Collections.unmodifiableSet(known.asMap().keySet());
     }
 
-    /// Reads the list now. A failure is logged, and the next reading makes up for it.
+    /// Polls immediately. A failure is logged, and the next poll catches up.
     Mono<Void> read() {
         long now = System.nanoTime();
         boolean isWhole = now - wholeListAtNanos >= WHOLE_LIST_INTERVAL.toNanos();
@@ -97,7 +99,7 @@ public class Revocations {
                     if (!isFailing.getAndSet(true)) {
                         log.atWarn()
                                 .addKeyValue("reason", failure.toString())
-                                .log("revoked access tokens not read; will be retried");
+                                .log("failed to poll token revocations; retrying");
                     }
                 })
                 .onErrorComplete()

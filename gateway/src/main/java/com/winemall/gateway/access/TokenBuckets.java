@@ -21,7 +21,7 @@ import org.springframework.core.io.ClassPathResource;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
-/// The token buckets in Redis. While there is no connection, calls fail at once.
+/// Token buckets in Redis. Commands fail fast while disconnected.
 @Component
 @Import(RedisConfiguration.class)
 class TokenBuckets {
@@ -66,7 +66,7 @@ class TokenBuckets {
         return new BucketsTimeout(Duration.ofMillis(50));
     }
 
-    /// A request gives up on Redis much sooner than the probe of the connection does.
+    /// Rate limit checks time out much sooner than the connection probe.
     @Bean
     static LettuceClientOptionsBuilderCustomizer shortTimeoutForBuckets(
             BucketsTimeout timeout, DataRedisProperties redis) {

@@ -12,13 +12,13 @@ import org.springframework.stereotype.Component;
 import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Mono;
 
-/// Decides whether a request may be passed on to a service. Such a request holds a place in a queue
-/// and then a connection to the service, until its client has read the response.
+/// A bulkhead for proxied requests. Each holds a queue slot and then an upstream connection until
+/// its client has read the response.
 @Component
 class UpstreamLimits implements GlobalFilter, Ordered {
 
-    /// This is less than the pool of connections to one service, so that the gateway's own calls,
-    /// such as the batches of entries, always find one.
+    /// Smaller than a service's connection pool, which leaves headroom for the gateway's own
+    /// requests, such as entry batches.
     private static final int REQUESTS_MAX = 8_000;
 
     private static final int PER_ADDRESS_MAX = 1_000;

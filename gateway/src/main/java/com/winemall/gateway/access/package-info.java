@@ -1,5 +1,5 @@
-/// Identity and limits: who is calling, from which origin, how often and with how much. Start
-/// reading at [AuthenticationFilter].
+/// Authentication, CSRF and CORS checks, rate limiting and request size limits. Start with
+/// [AuthenticationFilter].
 @ApplicationModule(allowedDependencies = {"routing", "server"})
 @NullMarked
 package com.winemall.gateway.access;

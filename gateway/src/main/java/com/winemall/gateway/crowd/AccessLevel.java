@@ -4,8 +4,8 @@ import com.winemall.gateway.access.AccessToken;
 import org.jspecify.annotations.Nullable;
 import org.springframework.security.oauth2.jwt.Jwt;
 
-/// All that the [MicroCache] asks about a reader. Readers with the same level may read the same
-/// answers, so they can share a document.
+/// The only caller attribute that the [MicroCache] depends on. Callers at the same level may read
+/// the same responses, so they can share a document.
 public enum AccessLevel {
     VISITOR,
     MEMBER,

@@ -10,9 +10,9 @@ public sealed interface Admission {
     record Admitted() implements Admission {}
 
     /// @param ahead an estimate of the visitors ahead, at this gateway
-    /// @param percent how much of the wait is over
+    /// @param percent the progress of the wait, as a percentage
     record Waiting(int ahead, int percent, int refreshSeconds) implements Admission {}
 
-    /// The room, or the share of the visitor's address, has no place left.
+    /// The room is full, or the visitor's IP address has reached its limit.
     record Full(int refreshSeconds) implements Admission {}
 }

@@ -16,6 +16,8 @@ import org.springframework.stereotype.Component;
 ///
 /// Requests near the head are held (long polling), and only a held request can get a token, so an
 /// abandoned ticket blocks no other. Time passes only through [#advance].
+///
+/// Thread-safe.
 @Component
 public class AdmissionQueue {
 
@@ -60,7 +62,8 @@ public class AdmissionQueue {
         this.quota = quotas.create("waiting-room", PLACES_MAX, PLACES_PER_ADDRESS_MAX);
     }
 
-    /// Takes a token. None is left while a request is held, so the caller overtakes none.
+    /// Takes a token if one is available. There is none while a request is held, so the caller
+    /// cannot jump the queue.
     public synchronized boolean tryAdmit() {
         if (tokens < 1) {
             return false;
@@ -99,7 +102,7 @@ public class AdmissionQueue {
 
     /// Adds the tokens for the elapsed time, and responds to the requests that are due.
     ///
-    /// @param newRate in visitors per second
+    /// @param newRate the admission rate, in visitors per second
     public void advance(Duration elapsed, double newRate) {
         List<Runnable> responses = new ArrayList<>();
         synchronized (this) {
@@ -221,7 +224,7 @@ public class AdmissionQueue {
         final Quota.Lease lease;
         long expiresAtMillis;
 
-        /// As of the last sweep.
+        /// The position at the last sweep.
         int position;
 
         Place(Ticket ticket, Quota.Lease lease) {

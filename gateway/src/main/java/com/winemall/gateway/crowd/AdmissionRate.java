@@ -25,7 +25,7 @@ final class AdmissionRate {
 
     private AdmissionRate() {}
 
-    /// @param congestion see [LoadMonitor#congestion]
+    /// @param congestion the value of [LoadMonitor#congestion]
     static double next(double rate, double congestion, Duration elapsed) {
         double seconds = Math.min(STEP_SECONDS_MAX, elapsed.toMillis() / 1000.0);
         double ceiling = MAX / Math.pow(2, congestion);

@@ -21,7 +21,8 @@ record Backlog(List<Item> items) {
 
     private static final int ITEM_BYTES_WITHOUT_KEY = 52;
 
-    /// @param queued stay in their queue, so an entry that is not refused keeps its place
+    /// @param queued the waiting entries. They stay queued, so one that is not rejected keeps its
+    ///   position
     static Backlog behind(List<Waiting> batch, Iterable<Waiting> queued) {
         // The last entry with a request is the most likely one to find the release sold out.
         Map<Request, Integer> lastWith = new HashMap<>();

@@ -35,11 +35,10 @@ final class BatchPolicy {
     private boolean isBacklogWanted = true;
     private long soldOutUntilNanos = legacyUntilNanos;
 
-    /// Waits for a fuller batch while entries pour in. Otherwise the first few winners of an
-    /// opening would leave alone, and their sagas would take the processors from the undecided
-    /// crowd.
+    /// Lingers for a fuller batch during a burst. Otherwise the first few winners would be sent
+    /// alone, and their sagas would take CPU from the entries still waiting.
     ///
-    /// @param queued returns the current length of the queue
+    /// @param queued the supplier of the current queue length
     void lingerDuringBurst(IntSupplier queued) throws InterruptedException {
         long deadline = System.nanoTime() + LINGER_MAX.toNanos();
         int before = 0;

@@ -11,10 +11,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
-/// Sends the latest state of one answer to many pages, at a fixed pace. A page may skip states, but
-/// always gets the latest one.
+/// Fans out one resource's state to many pages at a fixed rate. Updates are conflated: a page may
+/// skip states, but always gets the latest.
 ///
-/// A change is urgent unless it only affects the [#COUNTERS]. Urgent changes have a faster pace.
+/// A change is urgent, and is sent faster, unless it affects only the [#COUNTERS].
 final class Broadcast {
 
     /// With four ticks a second, an urgent change reaches 10,000 pages in five seconds.
@@ -23,8 +23,7 @@ final class Broadcast {
     /// Any change reaches 200 pages in a second, and 10,000 in 50 seconds.
     static final int FRAMES_PER_TICK = 50;
 
-    /// Matches the service's current time in an answer about a sale. It differs in each answer, so
-    /// it is ignored when answers are compared.
+    /// Matches the server time in a sale response. It always differs, so comparisons ignore it.
     private static final Pattern NOW = Pattern.compile("\"now\":\"[^\"]*\"");
 
     /// Matches the numbers that change whenever another customer pays, joins a waitlist or enters a
@@ -41,9 +40,9 @@ final class Broadcast {
     private final Round ordinary = new Round(FRAMES_PER_TICK, Content::text);
     private volatile State latest = NOTHING;
 
-    /// The page is sent the present state, even if it has had it before.
+    /// Subscribes a page and sends it the current state, even if it already has it.
     ///
-    /// @param isAtOnce false to leave that to the next tick, which has to look at all pages
+    /// @param isAtOnce whether to send immediately, instead of in the next tick's scan of all pages
     void add(PageConnection page, boolean isAtOnce) {
         var sent = isAtOnce ? latest : NOTHING;
         if (!sent.equals(NOTHING)) {
@@ -82,7 +81,7 @@ final class Broadcast {
 
     /// Sends the frames of one tick.
     ///
-    /// @param mayHurry false to send urgent changes at the ordinary pace, too
+    /// @param mayHurry whether urgent changes may use the faster rate
     synchronized void tick(boolean mayHurry) {
         if (mayHurry) {
             urgent.advance();

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// A kind of answer that does not depend on who asks for it.
+/// A cacheable resource, whose response is the same for every caller.
 enum CachedResource {
     RELEASES(
             UpstreamService.ORDER_SERVICE,
@@ -40,7 +40,7 @@ enum CachedResource {
         this.paths = Pattern.compile(paths);
     }
 
-    /// @param path with its query, as the client has written it
+    /// @param path the raw request path, including the query string
     static Optional<CachedResource> at(String path) {
         return Stream.of(values()).filter(it -> it.paths.matcher(path).matches()).findFirst();
     }

@@ -1,6 +1,6 @@
 package com.winemall.gateway.crowd;
 
-/// Why the gateway closes the connection of a page. `docs/http-api.md` lists the codes.
+/// WebSocket close codes, as listed in `docs/http-api.md`.
 enum CloseReason {
     EXPIRED(4401, "the access token has expired"),
     REVOKED(4401, "the access token was revoked"),

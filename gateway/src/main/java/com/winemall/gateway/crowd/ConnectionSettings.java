@@ -6,12 +6,12 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.validation.annotation.Validated;
 
-/// Limits of the WebSockets of open pages.
+/// WebSocket limits per gateway instance.
 ///
-/// @param max open at once at this gateway; visitors who are not logged in can have half of them
-/// @param perCustomerMax open at once at this gateway
-/// @param heartbeat time between two pings; shorter than the idle timeout of any proxy
-/// @param pongTimeout a connection that is silent for so long is closed
+/// @param max the maximum number of connections; anonymous visitors may use half
+/// @param perCustomerMax the maximum number of connections per customer
+/// @param heartbeat the ping interval, which must be shorter than any proxy's idle timeout
+/// @param pongTimeout the idle time after which a connection is closed
 @Validated
 @ConfigurationProperties("winemall.connections")
 record ConnectionSettings(

@@ -29,8 +29,7 @@ import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
-/// Accepts all entries to sales and all claims of coupons, whether they come as HTTP requests or on
-/// the WebSockets of open pages.
+/// Accepts sale entries and coupon claims, over HTTP or WebSocket.
 @Component
 class Entries {
 
@@ -71,8 +70,8 @@ class Entries {
     /// Submits an entry that came on the WebSocket of a page. The arguments have the same meaning
     /// as in the HTTP request for an entry.
     ///
-    /// @param token null for a visitor who is not logged in
-    /// @return completes with a response in any case
+    /// @param token the access token; null for an anonymous visitor
+    /// @return a future that always completes with a response
     CompletableFuture<EntryResponse> enter(
             EntrySource source,
             @Nullable String token,
@@ -100,8 +99,8 @@ class Entries {
                 response(source, new EntryOutcome.Refused(problem, detail, null), "/"));
     }
 
-    /// The entry gets its time at once, but joins the queue only after its token, the rate limits
-    /// and its client's share have been checked.
+    /// Timestamps the entry immediately, but enqueues it only after the token, rate limit and quota
+    /// checks.
     CompletableFuture<EntryOutcome> add(EntrySource source, Entry entry) {
         var waiting = Objects.requireNonNull(queues.get(entry.kind())).receive(entry);
         var known = source.token();
@@ -158,7 +157,7 @@ class Entries {
                     ? EntryOutcome.tooMany(ProblemWriter.RETRY_AFTER)
                     : EntryOutcome.unavailable();
         }
-        log.error("entry not checked", failure);
+        log.error("entry check failed", failure);
         return EntryOutcome.unavailable();
     }
 

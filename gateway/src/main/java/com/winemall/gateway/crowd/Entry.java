@@ -4,13 +4,13 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// An entry to a sale or a claim of a coupon, as the client has sent it. Its service checks the
-/// values, so that the gateway needs no second way for entries that it does not understand.
+/// A sale entry or coupon claim, as sent by the client. The service validates it, so the gateway
+/// needs no separate path for malformed entries.
 ///
-/// @param body empty if there is none. A batch has it in Base64, so that no body can make the batch
-///   unreadable.
-/// @param key the header `Idempotency-Key`
-/// @param ticket the header `Queue-Ticket`
+/// @param body the request body, possibly empty. Batches encode it in Base64, so it cannot corrupt
+///   them
+/// @param key the `Idempotency-Key` header
+/// @param ticket the `Queue-Ticket` header
 @SuppressWarnings("ArrayRecordComponent") // never compared
 record Entry(
         @JsonIgnore PoolKind kind,
@@ -20,7 +20,7 @@ record Entry(
         @Nullable String key,
         @Nullable String ticket) {
 
-    /// The limit for all that the client chooses. A usual entry has a fortieth of it.
+    /// The limit on client-controlled content, about 40 times a typical entry.
     private static final int CONTENT_BYTES_MAX = 4 * 1024;
 
     private static final int FIELD_NAMES_BYTES = 112;
@@ -59,7 +59,7 @@ record Entry(
         return bytes;
     }
 
-    /// Leaves the token out.
+    /// Redacts the token.
     @Override
     public String toString() {
         return "Entry[" + path() + "]";

@@ -46,7 +46,7 @@ class EntryBatches {
 
     /// Blocks until the service has decided the entries, but not until it has committed them.
     ///
-    /// @param watermark null for a batch of the side queue
+    /// @param watermark the queue's watermark; null for a side queue batch
     /// @throws RuntimeException if the service does not respond, or refuses the whole batch
     Outcomes send(
             PoolKind kind, List<Waiting> batch, Backlog backlog, @Nullable Instant watermark) {
@@ -77,8 +77,8 @@ class EntryBatches {
         return json.readValue(response.body(), Replies.class);
     }
 
-    /// Sends only the watermark. These calls have another circuit breaker than the batches, because
-    /// they succeed also at an instance that cannot decide entries.
+    /// Sends only the watermark. It uses a separate circuit breaker, because it succeeds even on an
+    /// instance that cannot decide entries.
     Mono<Void> report(PoolKind kind, Instant watermark) {
         return calls.post(
                         new Upstream(kind.upstream().service(), TimeoutProfile.LIVE),
@@ -96,8 +96,8 @@ class EntryBatches {
                         backlog.items().stream().map(Backlog.Item::encoded).toList()));
     }
 
-    /// @param atOnce one for each entry of the batch
-    /// @param afterCommit one for each entry that was [EntryOutcome.Pending] at first
+    /// @param atOnce the immediate outcome of each entry
+    /// @param afterCommit the final outcome of each entry that was [EntryOutcome.Pending]
     /// @param refusedBacklog the indexes of the refused [Backlog] items; null if the service has no
     ///   use for a backlog, as in a release with a waitlist
     record Outcomes(
@@ -123,7 +123,7 @@ class EntryBatches {
         }
     }
 
-    /// @param againAfter in milliseconds
+    /// @param againAfter the retry delay, in milliseconds
     private record Reply(
             @Nullable EntryResponse response,
             @Nullable Long againAfter,

@@ -29,10 +29,10 @@ import org.springframework.web.util.pattern.PathPattern;
 import org.springframework.web.util.pattern.PathPatternParser;
 import reactor.core.publisher.Mono;
 
-/// Hands each request for an entry or a claim to [Entries] before a route is looked for, and writes
-/// its response. A request without a token goes on to the routes, which refuse it.
+/// Intercepts entry and claim requests before routing, and hands them to [Entries]. A request
+/// without a token falls through to the routes, which reject it.
 ///
-/// This has to be the last web filter, because an entry passes no filter after it.
+/// This must be the last web filter, because it short-circuits the chain.
 @Component
 @Order(Ordered.LOWEST_PRECEDENCE)
 class EntryFilter implements WebFilter {
@@ -78,7 +78,7 @@ class EntryFilter implements WebFilter {
         return chain.filter(exchange);
     }
 
-    /// The body of a claim has no meaning.
+    /// A claim's body is ignored.
     private static Entry entry(
             PoolKind kind, String poolId, String token, byte[] body, HttpHeaders headers) {
         return new Entry(
@@ -131,7 +131,7 @@ class EntryFilter implements WebFilter {
         return response.writeWith(Mono.just(response.bufferFactory().wrap(body)));
     }
 
-    /// @param route names these requests in metrics and traces
+    /// @param route the route that labels these requests in metrics and traces
     private record Target(PoolKind kind, PathPattern path, Route route) {
 
         static Target of(PoolKind kind) {

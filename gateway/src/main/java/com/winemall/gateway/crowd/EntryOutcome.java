@@ -11,19 +11,19 @@ sealed interface EntryOutcome {
     /// The service has decided.
     record Answered(EntryResponse response) implements EntryOutcome {}
 
-    /// The entry has its place, and the service answers it after a commit.
+    /// The entry has its place, and the service responds after the commit.
     record Pending() implements EntryOutcome {}
 
-    /// The gateway refuses the entry itself.
+    /// The gateway itself rejects the entry.
     ///
-    /// @param retryAfter null if waiting does not help
+    /// @param retryAfter the retry delay; null if retrying cannot help
     record Refused(GatewayProblem problem, String detail, @Nullable Duration retryAfter)
             implements EntryOutcome {}
 
-    /// The entry is sent again after this time.
+    /// The entry is retried after this delay.
     record Again(Duration after, Wait waitsFor) implements EntryOutcome {}
 
-    /// What an entry waits for that its service has not decided.
+    /// What an undecided entry is waiting for.
     enum Wait {
         /// Its turn in the waiting room, or a write or a rebuild in progress. It keeps its place.
         TURN,

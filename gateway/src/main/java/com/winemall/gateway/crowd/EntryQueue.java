@@ -31,18 +31,18 @@ import reactor.core.Disposables;
 import reactor.core.Exceptions;
 import reactor.core.publisher.Mono;
 
-/// Queues entries in the order of their arrival. One thread sends them, one batch at a time. The
-/// entries that arrive while a batch is being decided form the next batch, which does not wait for
-/// the commit of the winners (ADR 51).
+/// A thread-safe FIFO queue that batches entries. One thread sends one batch at a time, and entries
+/// that arrive meanwhile form the next. Batches are pipelined: the next does not wait for the
+/// winners' commit (ADR 51).
 ///
-/// The queue's *watermark* is the time of its oldest entry that is not decided yet. The service
-/// draws a lottery only when the watermarks of all gateways have passed its opening (ADR 53).
+/// The queue's *watermark* is the timestamp of its oldest undecided entry. The service draws a
+/// lottery only when every gateway's watermark has passed the opening time (ADR 53).
 final class EntryQueue {
 
     private static final Logger log = LoggerFactory.getLogger(EntryQueue.class);
 
-    /// No further batch is sent while more than these wait for their commits, so that a slow
-    /// database makes entries wait here, in their order.
+    /// Backpressure: sending pauses while more batches than this are uncommitted, so a slow
+    /// database makes entries wait here, in order.
     private static final int UNCOMMITTED_BATCHES_MAX = 8;
 
     /// Openings are nearly always at a full second, so the watermark is reported just after each.
@@ -53,8 +53,8 @@ final class EntryQueue {
 
     private final BlockingQueue<Waiting> queue = inArrivalOrder();
 
-    /// The service sets entries to allocations aside. They may have to wait for a lock, and must
-    /// hold up neither a release nor the watermark.
+    /// Holds the allocation entries that the service defers. They may wait for a lock, and must not
+    /// block a release or the watermark.
     private final BlockingQueue<Waiting> sideQueue = inArrivalOrder();
 
     /// All entries that are being checked, wait in the queue, are being sent or committed, or will
@@ -94,8 +94,8 @@ final class EntryQueue {
                 BatchPolicy.ENTRIES_MAX, Comparator.comparingLong(it -> it.place));
     }
 
-    /// Gives an entry its time and its place. The caller has to let it [Waiting#join], or complete
-    /// its outcome.
+    /// Assigns a timestamp and a sequence number. The caller must then call [Waiting#join] or
+    /// complete the outcome.
     Waiting receive(Entry entry) {
         return receive(entry, new CompletableFuture<>());
     }
@@ -133,7 +133,7 @@ final class EntryQueue {
 
     private Mono<Void> report() {
         return Mono.defer(() -> batches.report(kind, watermark()))
-                .doOnError(e -> log.debug("watermark not reported; the next one follows", e))
+                .doOnError(e -> log.debug("failed to report watermark; retrying", e))
                 .onErrorComplete();
     }
 
@@ -220,7 +220,7 @@ final class EntryQueue {
         }
     }
 
-    /// Answers or repeats the entries, and returns those that wait for their commit.
+    /// Completes or retries the entries, and returns those awaiting their commit.
     private List<Waiting> apply(List<Waiting> batch, List<EntryOutcome> outcomes) {
         var next = outcomes.iterator();
         List<Waiting> pending = new ArrayList<>();
@@ -236,12 +236,12 @@ final class EntryQueue {
                 }
             }
         }
-        // The next batch does not wait until these answers are written.
+        // Respond asynchronously, so that the next batch is not delayed.
         answering.execute(() -> answers.forEach(Runnable::run));
         return pending;
     }
 
-    /// Returns at once, unless too many commits are under way.
+    /// Blocks only if too many commits are in flight.
     private void applyAfterCommit(
             List<Waiting> pending,
             BlockingQueue<Waiting> source,
@@ -256,8 +256,8 @@ final class EntryQueue {
     }
 
     private static void fail(List<Waiting> batch, BlockingQueue<Waiting> source, Throwable cause) {
-        // The service hangs, so all waiting entries fail now. Otherwise each further batch would
-        // wait for its own timeout.
+        // The service is hanging, so fail all waiting entries fast. Otherwise each batch would wait
+        // for its own timeout.
         if (Exceptions.unwrap(cause) instanceof TimeoutException) {
             source.drainTo(batch);
         }
@@ -265,7 +265,7 @@ final class EntryQueue {
             log.atWarn()
                     .addKeyValue("entries", batch.size())
                     .addKeyValue("reason", cause.toString())
-                    .log("no response to entries");
+                    .log("entry batch failed");
         }
         batch.forEach(waiting -> waiting.outcome().complete(EntryOutcome.unavailable()));
     }
@@ -345,8 +345,8 @@ final class EntryQueue {
             queue.add(this);
         }
 
-        /// The time does not count while an earlier entry is being committed, because this one may
-        /// be its repetition, which gets the same answer afterwards.
+        /// The retry limit is suspended while an earlier entry is committing, because this one may
+        /// be a duplicate that must get the same response.
         private boolean mayBeRepeated() {
             long now = System.nanoTime();
             if (repeatedSinceNanos == null || uncommitted.lower(place) != null) {

@@ -5,12 +5,12 @@ import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/// Writes the requests on one connection of the [OrderFeed], in their order and one to a line.
-/// While a crowd arrives, they gather in few messages, each of which costs order-service one query.
+/// Writes requests to one [OrderFeed] connection, in order and one per line. During a spike they
+/// are batched, because each message costs order-service one query. Thread-safe.
 @SuppressWarnings("FutureReturnValueIgnored") // a failed write closes the channel
 final class FeedRequests {
 
-    /// Requests gather once more than this many have come within [#WINDOW].
+    /// Batching starts above this many requests per [#WINDOW].
     static final int CROWD = 50;
 
     private static final Duration WINDOW = Duration.ofSeconds(5);
@@ -29,7 +29,7 @@ final class FeedRequests {
         this.channel = channel;
     }
 
-    /// @param request as JSON without line breaks
+    /// @param request the request, as single-line JSON
     synchronized void add(String request) {
         boolean isFirst = lines.isEmpty();
         lines.append(request).append('\n');

@@ -22,9 +22,8 @@ import reactor.core.publisher.Mono;
 import reactor.netty.http.HttpResources;
 import reactor.netty.resources.LoopResources;
 
-/// How busy this gateway is. It knows three signs of overload: event loops that are late because
-/// the processors are busy, entries that wait, and reading requests that pile up behind slow
-/// services. The [WaitingRoom] also reacts to slow renewals and to queueing in front of a service.
+/// Detects overload from three signals: event loop lag, queued entries and in-flight read requests.
+/// The [WaitingRoom] also reacts to token refresh latency and upstream queueing delay. Thread-safe.
 @Component
 public class LoadMonitor implements SmartLifecycle {
 
@@ -34,8 +33,8 @@ public class LoadMonitor implements SmartLifecycle {
     /// load shedding.
     private static final int PROBES = 3;
 
-    /// Further reading requests or entries of an address are served, but are no sign of overload.
-    /// One address could otherwise make the gateway shed the requests of all others.
+    /// An IP address's reads and entries above this cap are served but not counted as load.
+    /// Otherwise one address could trigger load shedding for everyone.
     private static final int COUNTED_PER_ADDRESS_MAX = 25;
 
     // Each of these is one unit of congestion, which halves the admission rate.
@@ -73,14 +72,15 @@ public class LoadMonitor implements SmartLifecycle {
                 .register(meters);
     }
 
-    /// Whether work of this priority is done now.
+    /// Returns false while work of this priority is being shed.
     public boolean admits(Priority priority) {
         return lagNanos <= priority.lagMax.toNanos()
                 && countedEntries.used() <= priority.entriesMax
                 && requests.used() <= priority.requestsMax;
     }
 
-    /// How far behind the shop is with admitted work, by the worst signal. It is zero when idle.
+    /// Returns the worst congestion signal, or zero when idle. Each unit halves the admission
+    /// ceiling.
     synchronized double congestion() {
         double arriving =
                 Math.max(
@@ -138,7 +138,7 @@ public class LoadMonitor implements SmartLifecycle {
         });
     }
 
-    /// Probes the event loops in turn. The next probe is sent only after the previous one has run.
+    /// Probes the event loops round-robin, with one probe in flight at a time.
     @Override
     public void start() {
         var loops = HttpResources.get().onServer(LoopResources.DEFAULT_NATIVE);

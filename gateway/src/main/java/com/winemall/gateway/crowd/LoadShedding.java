@@ -17,9 +17,8 @@ import org.springframework.http.HttpMethod;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
-/// Refuses API requests of a low [Priority] while the gateway is overloaded. That happens before
-/// routing and rate limiting, so a refusal is cheap. Documents go through the [WaitingRoom]
-/// instead.
+/// Sheds API requests of low [Priority] under overload. It runs before routing and rate limiting,
+/// so a rejection is cheap. Document requests go through the [WaitingRoom] instead.
 @Component
 @Order(3)
 class LoadShedding implements RequestFilter {
@@ -30,7 +29,7 @@ class LoadShedding implements RequestFilter {
 
     private static final String VISITORS_CONNECTION = "/api/live";
 
-    /// These calls are public like the catalogue, but a customer cannot order without them.
+    /// These endpoints are public like the catalogue, but checkout depends on them.
     private static final Set<String> CHECKOUT_CALLS =
             Set.of("/api/checkout", "/api/addresses/rules");
 
@@ -96,8 +95,8 @@ class LoadShedding implements RequestFilter {
         return callsTheCatalogue(exchange) ? Priority.BROWSING : Priority.BUYING;
     }
 
-    /// A response from the micro-cache costs little more than a refusal, and its calls have a
-    /// quota. A request beyond that quota comes here again, without its direct route.
+    /// A micro-cache hit costs little more than a rejection, and misses have a quota. A request
+    /// over that quota is dispatched here again, without its direct route.
     private static boolean callsTheCatalogue(NettyExchange exchange) {
         return exchange.directRoute() == null
                 && exchange.path().startsWith("/api/")

@@ -23,22 +23,22 @@ import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 import reactor.util.context.ContextView;
 
-/// A cache for one second. It reads each [CachedResource] once for all callers that ask for it
-/// within the same second. The gateway sends its own headers to the service, so no visitor can
-/// change what the others get.
+/// A micro-cache with a one-second TTL and request coalescing: callers share one fetch of each
+/// [CachedResource]. The gateway sends its own headers upstream, which prevents cache poisoning.
+/// Thread-safe.
 @Component
 public class MicroCache {
 
     private static final Duration SHARED_FOR = Duration.ofSeconds(1);
     private static final int PATHS_MAX = 1_000;
 
-    /// Requests for HTML documents have no rate limit, so only this many calls for requests run at
-    /// a time. The calls for watches are not counted, and keep the answers of a release recent.
+    /// A bulkhead for cache misses, because document requests have no rate limit. Fetches for
+    /// watches are exempt, and keep a release's responses fresh.
     private static final int CALLS_MAX = 48;
 
     private static final int CALLS_PER_ADDRESS_MAX = 8;
 
-    /// [#getRecent] returns an answer up to this age instead of waiting for a new one.
+    /// The maximum age of a stale response from [#getRecent].
     private static final Duration RECENT = Duration.ofSeconds(15);
 
     private final Cache<String, Mono<ServiceCalls.Response>> answers =
@@ -55,7 +55,7 @@ public class MicroCache {
         this.settings = settings;
     }
 
-    /// Whether the answer at this path is cached, and this reader may have it.
+    /// Whether this path is cacheable and the caller may read it.
     ///
     /// @param reader a verified token; null for a visitor who is not logged in
     public boolean has(String path, @Nullable Jwt reader) {
@@ -72,9 +72,8 @@ public class MicroCache {
         return readers;
     }
 
-    /// The service's answer, which is at most a second old. It is empty unless [#has] is true, and
-    /// fails if the service does not respond, or with [QuotaExceeded] if a call would be one too
-    /// many.
+    /// Returns a response at most one second old, or completes empty unless [#has] is true. Fails
+    /// if the service does not respond, or with [QuotaExceeded] if the bulkhead is full.
     public Mono<ServiceCalls.Response> get(String path, @Nullable Jwt reader) {
         return CachedResource.at(path)
                 .filter(resource -> mayRead(resource, AccessLevel.of(reader)))
@@ -83,16 +82,16 @@ public class MicroCache {
                 .orElseGet(Mono::empty);
     }
 
-    /// Like [#get], but if there is a good answer of the last seconds, it is used while a new one
-    /// is read. This is for documents: a crowd's page loads then never wait for a service, and the
-    /// page has the present state pushed as soon as it is connected.
+    /// Like [#get], with stale-while-revalidate. Documents use it so that page loads during a spike
+    /// do not wait for a service. The current state is pushed once the page connects.
     public Mono<ServiceCalls.Response> getRecent(String path, @Nullable Jwt reader) {
         var fresh = get(path, reader);
         var last = has(path, reader) ? recent.getIfPresent(path) : null;
         if (last == null) {
             return fresh;
         }
-        // If reading fails for long, there is no recent answer, and the next reader gets the error.
+        // If revalidation keeps failing, the stale response expires and the next caller gets the
+        // error.
         return Mono.deferContextual(context -> {
             fresh.onErrorComplete().contextWrite(context).subscribe();
             return Mono.just(last);
@@ -123,8 +122,8 @@ public class MicroCache {
         };
     }
 
-    /// If the resource needs a login, the call is made with the token of the first reader in this
-    /// second.
+    /// A resource that requires authentication is fetched with the token of the first caller in
+    /// this second.
     private Mono<ServiceCalls.Response> read(
             CachedResource resource, String path, @Nullable Jwt reader) {
         Map<String, String> headers =

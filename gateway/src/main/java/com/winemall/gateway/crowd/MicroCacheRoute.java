@@ -16,10 +16,9 @@ import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 import reactor.netty.http.server.HttpServerRequest;
 
-/// Serves the requests of the shop's own pages from the [MicroCache]. Staff and other clients of
-/// the API get a fresh response each time. Only answers with status 200 are served: after any other
-/// status, and if the caller may not read the answer, the request is routed as usual. If the
-/// service does not respond, the requests get a 503 without being routed.
+/// Serves the shop's own pages' requests from the [MicroCache]. Staff and other API clients bypass
+/// it. Only 200 responses are served: on any other status, or if the caller lacks access, the
+/// request is routed as usual. If the service does not respond, the result is a 503.
 @Component
 class MicroCacheRoute implements DirectRoute {
 

@@ -27,8 +27,8 @@ import reactor.netty.http.client.WebsocketClientSpec;
 import reactor.netty.http.websocket.WebsocketInbound;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The one connection on which this gateway gets the changes of all its connected customers from
-/// order-service. Any instance of order-service knows the changes of all others.
+/// Multiplexes live updates for all connected customers over one connection to order-service. Any
+/// instance will do, because each sees the others' changes.
 @Component
 class OrderFeed {
 
@@ -38,8 +38,8 @@ class OrderFeed {
             new Upstream(UpstreamService.ORDER_SERVICE, TimeoutProfile.LIVE);
     private static final Duration RECONNECT_DELAY = Duration.ofMillis(500);
 
-    /// order-service sends a message every five seconds, so a connection that is silent for this
-    /// long is treated as broken.
+    /// order-service sends a heartbeat every five seconds, so this much silence means a dead
+    /// connection.
     private static final Duration SILENCE_MAX = Duration.ofSeconds(20);
 
     private static final int MESSAGE_BYTES_MAX = 8 * 1024 * 1024;
@@ -75,12 +75,12 @@ class OrderFeed {
     }
 
     /// @param subject the id of an order, a sale or a campaign
-    /// @param version grows with each change of the subject
-    /// @param frames for the customer's pages, as JSON
+    /// @param version the subject's version, which increases with each change
+    /// @param frames the JSON frames for the customer's pages
     record Update(String customerId, String subject, long version, List<String> frames) {}
 
-    /// Asks for the current orders of the token's customer, and for each change until the token
-    /// expires. It has no effect while there is no connection.
+    /// Subscribes to the customer's current orders and their updates, until the token expires. Does
+    /// nothing while disconnected.
     void subscribe(Jwt token) {
         send(Map.of("subscribe", token.getTokenValue()));
     }
@@ -96,12 +96,15 @@ class OrderFeed {
         }
     }
 
-    /// Connects in the background, and again whenever the connection is lost.
+    /// Connects in the background, and reconnects automatically.
     void start(Listener listener) {
         running =
                 Mono.defer(() -> instances.call(ORDER_SERVICE, this::connect))
                         .flatMap(connection -> receive(connection, listener))
-                        .doOnError(e -> log.atDebug().setCause(e).log("no live feed; reconnecting"))
+                        .doOnError(e ->
+                                log.atDebug()
+                                        .setCause(e)
+                                        .log("live feed unavailable; reconnecting"))
                         .onErrorComplete()
                         .then(Mono.delay(RECONNECT_DELAY))
                         .repeat()
@@ -138,7 +141,7 @@ class OrderFeed {
                 .doOnError(e ->
                         log.atWarn()
                                 .addKeyValue("reason", e.toString())
-                                .log("live feed broke; reconnecting"))
+                                .log("live feed connection lost; reconnecting"))
                 .doOnComplete(() -> log.info("live feed closed; reconnecting"))
                 .doFinally(_ -> {
                     requests = null;

@@ -23,8 +23,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.security.oauth2.jwt.Jwt;
 
-/// The connection of one open page. Any thread may send on it, and none ever waits for it: frames
-/// go into the connection's own buffer, and a page that lets the buffer fill up is disconnected.
+/// One page's WebSocket. Sending is thread-safe and non-blocking: frames go into a bounded buffer,
+/// and a slow consumer that fills it is disconnected.
 final class PageConnection {
 
     private static final Duration FRAME_WINDOW = Duration.ofSeconds(10);
@@ -57,8 +57,8 @@ final class PageConnection {
     private int framesInWindow;
     private boolean hasEntered;
 
-    /// @param token verified; null for a visitor who is not logged in
-    /// @param onClose is told once if the gateway closes the connection
+    /// @param token the verified JWT; null for an anonymous visitor
+    /// @param onClose the callback, invoked once if the gateway closes the connection
     PageConnection(
             Channel channel,
             InetAddress address,
@@ -107,7 +107,7 @@ final class PageConnection {
         send(frame.getBytes(UTF_8));
     }
 
-    /// @param frame in UTF-8; it is not copied, so all pages can share it
+    /// @param frame the UTF-8 frame, which is not copied, so that pages can share it
     void send(byte[] frame) {
         write(new TextWebSocketFrame(Unpooled.wrappedBuffer(frame)));
     }

@@ -32,8 +32,8 @@ import reactor.core.Disposable;
 import reactor.core.Disposables;
 import reactor.core.publisher.Flux;
 
-/// The pages that are connected to this gateway. A connection has the rights of its access token,
-/// and ends within a second or two when the token expires or is revoked.
+/// The registry of this gateway's WebSockets. A connection has its access token's permissions, and
+/// closes within a second or two of the token's expiry or revocation.
 @Component
 class PageConnections implements OrderFeed.Listener, SmartLifecycle {
 
@@ -95,8 +95,7 @@ class PageConnections implements OrderFeed.Listener, SmartLifecycle {
                 && (token != null || visitors.get() < settings.max() / 2);
     }
 
-    /// The token decoder accepts a token for some seconds after its expiry, because clocks differ.
-    /// A WebSocket does not get this tolerance.
+    /// The JWT decoder tolerates a few seconds of clock skew. WebSockets get no such leeway.
     boolean hasExpired(Jwt token) {
         return hasExpired(token, clock.instant());
     }
@@ -105,7 +104,7 @@ class PageConnections implements OrderFeed.Listener, SmartLifecycle {
         return !now.isBefore(Objects.requireNonNull(token.getExpiresAt()));
     }
 
-    /// Whether this member, or this address, has as many connections as it may.
+    /// Whether this member or IP address has reached its connection limit.
     boolean hasTooMany(Client client) {
         var trial = connections.tryTake(client);
         if (trial == null) {
@@ -239,7 +238,7 @@ class PageConnections implements OrderFeed.Listener, SmartLifecycle {
                         .doOnError(e ->
                                 log.atError()
                                         .setCause(e)
-                                        .log("check of connections failed; will be retried"))
+                                        .log("WebSocket connection check failed; retrying"))
                         .retry()
                         .subscribe();
         feed.start(this);

@@ -8,7 +8,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Does what a page asks for on its connection. `docs/http-api.md` describes the frames.
+/// Handles inbound WebSocket frames, as described in `docs/http-api.md`.
 @Component
 class PageFrameHandler {
 
@@ -75,7 +75,7 @@ class PageFrameHandler {
         return json.writeValueAsBytes(body);
     }
 
-    /// The service's body is passed on without being read.
+    /// Forwards the service's body without parsing it.
     private static String answer(long id, EntryResponse response) {
         var retryAfter = response.headers().get(HttpHeaders.RETRY_AFTER);
         return "{\"type\":\"answer\",\"id\":"

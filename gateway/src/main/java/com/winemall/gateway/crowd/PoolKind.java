@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// The kinds of pool that customers can enter. Each kind has its own queue in the gateway, so that
-/// a slow service does not hold up the entries for the other one.
+/// The kinds of pool that customers can enter. Each has its own queue (a bulkhead), so a slow
+/// service does not delay the other's entries.
 enum PoolKind {
     SALE_EVENT(UpstreamService.ORDER_SERVICE, "events", "entries"),
     COUPON_CAMPAIGN(UpstreamService.COUPON_SERVICE, "coupon-campaigns", "claims");
@@ -36,7 +36,7 @@ enum PoolKind {
         return prefix + pool + suffix;
     }
 
-    /// The path at which the service takes batches.
+    /// The path of the service's batch endpoint.
     String batches() {
         return "/batches" + suffix;
     }
@@ -63,7 +63,7 @@ enum PoolKind {
         return path.substring(prefix.length(), path.length() - suffix.length());
     }
 
-    /// Whether this text can stand in a path as it is. The service checks the rest.
+    /// Whether the text is safe in a path without escaping. The service validates the rest.
     static boolean isPoolId(String text) {
         return SEGMENT.matcher(text).matches();
     }

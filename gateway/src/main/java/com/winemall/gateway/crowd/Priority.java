@@ -14,13 +14,13 @@ public enum Priority {
     /// and the services have limits of their own.
     BUYING(Duration.ofNanos(Long.MAX_VALUE), Integer.MAX_VALUE, Integer.MAX_VALUE);
 
-    /// How late the event loops run their tasks.
+    /// The maximum event loop lag.
     final Duration lagMax;
 
-    /// Entries that wait for their answer.
+    /// The maximum number of entries awaiting a response.
     final int entriesMax;
 
-    /// Reading requests that are being served.
+    /// The maximum number of in-flight read requests.
     final int requestsMax;
 
     Priority(Duration lagMax, int entriesMax, int requestsMax) {

@@ -25,7 +25,7 @@ import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Collects renewals, and sends them to user-service in the order of their arrival.
+/// Batches token refreshes (renewals) and sends them to user-service in FIFO order.
 @Component
 class RenewalQueue {
 
@@ -41,13 +41,12 @@ class RenewalQueue {
     /// This leaves half of an instance's database connections to other requests.
     private static final int BATCHES_AT_ONCE = 4;
 
-    /// A call and its commit cost as much as several renewals. So a batch that is not full waits
-    /// until this time has passed since the previous one. In a quiet shop, a renewal is sent at
-    /// once.
+    /// A round trip and its commit cost as much as several renewals, so a partial batch lingers
+    /// until this long after the previous one. Under light load, a renewal is sent immediately.
     private static final Duration BETWEEN_BATCHES = Duration.ofMillis(200);
 
-    /// Together with the timeout of a batch, this is less than the 40 s for which a page waits. A
-    /// token must not be spent when the page would no longer receive its successor.
+    /// With the batch timeout, this stays below the page's 40 s timeout. A refresh token must not
+    /// be rotated once the page can no longer receive its successor.
     private static final Duration WAIT_MAX = Duration.ofSeconds(20);
 
     private final BlockingQueue<Waiting> queue = new LinkedBlockingQueue<>();
@@ -62,12 +61,12 @@ class RenewalQueue {
         this.json = json;
     }
 
-    /// Queues a renewal. If the result is cancelled before its turn, the token is not spent.
+    /// Queues a renewal. Cancelling the result while it is queued leaves the refresh token unused.
     ///
     /// @param key the request's idempotency key
-    /// @param place is closed when the queue has finished with the renewal, even if its client has
-    ///   left earlier
-    /// @return completes without a reply if user-service does not answer in time
+    /// @param place the quota lease, released when the queue finishes the renewal, even if the
+    ///   client disconnects earlier
+    /// @return the reply; empty if user-service times out
     CompletableFuture<Optional<Reply>> add(
             String token, @Nullable String key, boolean https, Quota.Lease place) {
         var waiting =
@@ -144,7 +143,7 @@ class RenewalQueue {
             log.atWarn()
                     .addKeyValue("renewals", batch.size())
                     .addKeyValue("reason", failure.toString())
-                    .log("no response to renewals");
+                    .log("token refresh batch failed");
         }
         batch.forEach(waiting -> waiting.finish(null));
     }

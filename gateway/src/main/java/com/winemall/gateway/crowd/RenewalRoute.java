@@ -23,7 +23,7 @@ import org.springframework.http.MediaType;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
-/// Answers a browser that renews its login, as nearly every visitor of a release does on arrival.
+/// Handles browsers' token refreshes, which nearly every visitor to a release sends on arrival.
 @Component
 class RenewalRoute implements DirectRoute {
 

@@ -2,8 +2,8 @@ package com.winemall.gateway.crowd;
 
 /// A visitor's place in the [WaitingRoom]. Tickets are ordered by arrival.
 ///
-/// @param arrivedAtMicros since the epoch
-/// @param nonce tells simultaneous arrivals apart
+/// @param arrivedAtMicros the arrival time, in microseconds since the epoch
+/// @param nonce the tie-breaker for simultaneous arrivals
 /// @param aheadOnArrival the length of the progress bar
 public record Ticket(long arrivedAtMicros, int nonce, int aheadOnArrival)
         implements Comparable<Ticket> {

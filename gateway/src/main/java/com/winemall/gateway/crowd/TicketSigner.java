@@ -29,7 +29,8 @@ final class TicketSigner {
     /// @param isPass whether the visitor has been admitted
     record Claims(Ticket ticket, boolean isPass, Instant expiresAt) {}
 
-    /// @param serviceKeys the first one signs and all verify, so a key rotation keeps the places
+    /// @param serviceKeys the keys. The first signs and all verify, so tickets survive a key
+    ///   rotation
     TicketSigner(List<String> serviceKeys) {
         this.macs =
                 serviceKeys.stream()

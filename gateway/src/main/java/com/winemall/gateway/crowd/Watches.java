@@ -19,13 +19,12 @@ import reactor.core.Disposable;
 import reactor.core.Disposables;
 import reactor.core.publisher.Flux;
 
-/// Pushes answers of the [MicroCache], such as the state of a release, to the pages that watch
-/// them. Each is read once a second and encoded once, however many pages there are. A [Broadcast]
-/// sets the pace, and pushing is the first work to stop under load.
+/// Pushes [MicroCache] responses, such as a release's state, to subscribed pages. Each is fetched
+/// once a second and encoded once, regardless of the number of pages. A [Broadcast] throttles the
+/// fan-out, which is the first work to be shed under load.
 ///
-/// The right to read is checked again before each push, because the merchant can change the adult
-/// check while pages are open. [PageConnections] closes a page whose token has expired or was
-/// revoked.
+/// Access is rechecked before each push, because the merchant can change the age check while pages
+/// are open. [PageConnections] closes connections with an expired or revoked token.
 @Component
 class Watches {
 
@@ -36,16 +35,16 @@ class Watches {
 
     private static final Duration TICK = Duration.ofMillis(250);
 
-    /// After an overload, pushing stays slow for this many ticks. The pages of a rush have just had
-    /// their answers then, and the winners' orders need the processors.
+    /// The cool-down after an overload, in ticks. Pages have just received their responses, and the
+    /// winners' orders need the CPU.
     private static final int RECOVERY_TICKS = 12;
 
     /// All pages together can watch at most this many paths, because each path costs a service one
     /// request a second.
     private static final int WATCHES_MAX = 200;
 
-    /// A watch is taken from the share of one of its pages. It costs the other pages nothing, so a
-    /// page can always watch the release that a crowd watches.
+    /// A watch is charged to one page's quota and is free for the others, so a popular release can
+    /// always be watched.
     private static final int PER_ADDRESS_MAX = 20;
 
     private static final int PER_CALLER_MAX = 10;
@@ -63,8 +62,8 @@ class Watches {
         this.load = load;
     }
 
-    /// Replaces the paths that a page watches. Paths whose answers are not cached, that its
-    /// customer may not read, or that exceed its share are left out; the page keeps polling those.
+    /// Replaces a page's subscriptions. Paths that are uncacheable, forbidden or over quota are
+    /// skipped, and the page keeps polling them.
     void replace(PageConnection page, List<String> wanted) {
         var paths =
                 wanted.stream()
@@ -73,7 +72,7 @@ class Watches {
                         .filter(it -> cache.has(it, page.token()))
                         .toList();
         var before = Objects.requireNonNullElse(page.watched(), List.<String>of());
-        // Only a page's first request skips the pace, so a client cannot ask for states at will.
+        // Only a page's first request bypasses the throttle, so that clients cannot abuse it.
         boolean isAtOnce = page.watched() == null && load.admits(Priority.WATCHING);
         page.watch(paths);
         for (var path : before) {
@@ -111,7 +110,7 @@ class Watches {
                         .doOnError(e ->
                                 log.atError()
                                         .setCause(e)
-                                        .log("pushing to pages failed; will be retried"))
+                                        .log("WebSocket broadcast failed; retrying"))
                         .retry()
                         .subscribe();
     }
@@ -129,8 +128,8 @@ class Watches {
         private final AtomicBoolean isReading = new AtomicBoolean();
         private volatile boolean isUnknown;
 
-        /// The page whose share the lease is from. Both change only while the map computes this
-        /// path.
+        /// The page whose quota the lease is charged to. Both are guarded by the map's `compute`
+        /// for this path.
         private PageConnection holder;
 
         private Quota.Lease lease;
@@ -207,8 +206,7 @@ class Watches {
             }
         }
 
-        /// While the service does not respond, the pages keep the last state, and the next tick
-        /// asks again.
+        /// If the service does not respond, pages keep the last state and the next tick retries.
         private void read() {
             var reader = broadcast.pages().stream().findAny();
             if (reader.isPresent() && isReading.compareAndSet(false, true)) {
@@ -216,12 +214,15 @@ class Watches {
                         .doFinally(_ -> isReading.set(false))
                         .subscribe(
                                 this::take,
-                                e -> log.atDebug().setCause(e).log("watched answer not read"));
+                                e ->
+                                        log.atDebug()
+                                                .setCause(e)
+                                                .log("failed to fetch watched resource"));
             }
         }
 
-        /// Stores the answer as the latest state. A 404 becomes a frame without a body, which makes
-        /// the page send its own request and get the error. Other errors are ignored.
+        /// Publishes the response as the latest state. A 404 becomes a frame without a body, which
+        /// makes the page fetch the error itself. Other errors are ignored.
         private void take(ServiceCalls.Response answer) {
             if (answer.isOk()) {
                 isUnknown = false;

@@ -110,7 +110,7 @@ class WebSocketRoute implements DirectRoute {
 
     private Mono<Void> serve(WebsocketInbound in, InetAddress address, @Nullable Jwt token) {
         var channel = ((Connection) in).channel();
-        // The frames that answer one `watch` leave in one packet.
+        // Coalesce the replies to one `watch` into one packet.
         channel.pipeline().addFirst(new FlushConsolidationHandler());
         var page = pages.add(channel, address, token);
         return in.aggregateFrames(FRAME_BYTES_MAX)

@@ -1,6 +1,6 @@
-/// What lets ten thousand customers arrive at once: [Entries] and renewals of logins in batches
-/// (ADR 51, 77), the [PageConnections], the [MicroCache] and [LoadShedding] (ADR 52), and the
-/// [WaitingRoom] (ADR 107).
+/// Handles flash sale traffic spikes: batched [Entries] and token refreshes (ADR 51, 77),
+/// [PageConnections], the [MicroCache] and [LoadShedding] (ADR 52), and the [WaitingRoom] (ADR
+/// 107).
 @ApplicationModule(allowedDependencies = {"access", "routing", "server"})
 @NullMarked
 package com.winemall.gateway.crowd;

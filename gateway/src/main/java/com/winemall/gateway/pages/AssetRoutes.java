@@ -12,8 +12,8 @@ import reactor.netty.http.server.HttpServerRequest;
 import reactor.netty.http.server.HttpServerResponse;
 import reactor.netty.http.server.HttpServerRoutes;
 
-/// Serves the scripts and styles of the pages. They are three quarters of a crowd's requests, and
-/// need no filter, so the web server answers them before the framework sees them.
+/// Serves static assets directly from Netty, bypassing Spring. They make up three quarters of peak
+/// requests and need no filters.
 final class AssetRoutes implements NettyRouteProvider {
 
     private final Supplier<Bundle> bundle;
@@ -22,7 +22,7 @@ final class AssetRoutes implements NettyRouteProvider {
         this.bundle = bundle;
     }
 
-    /// An unknown asset is left to the framework, which answers with a problem document.
+    /// An unknown asset falls through to Spring, which returns a problem document.
     @Override
     public HttpServerRoutes apply(HttpServerRoutes routes) {
         return routes.route(request -> find(request) != null, this::send);

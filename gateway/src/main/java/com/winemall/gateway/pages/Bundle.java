@@ -24,8 +24,8 @@ import org.springframework.web.util.HtmlUtils;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The storefront, the operators' console and the page for a payment provider's window, as built by
-/// the module `pages`. Each is one document that loads everything else.
+/// The single-page apps built by the `pages` module: the storefront, the console and the page that
+/// hosts a payment provider's window.
 final class Bundle {
 
     /// Where the browser finds the assets. The names of scripts and styles contain a hash of their
@@ -58,7 +58,7 @@ final class Bundle {
     private final Map<String, Asset> assets = new HashMap<>();
 
     /// @param settings attributes of the documents: see [PageSettings]
-    /// @param files finds a file of the build by its name
+    /// @param files the lookup of a build output by file name
     Bundle(String settings, Function<String, Resource> files) {
         var template =
                 new String(read(files, "common/page.html"), UTF_8).replace("SETTINGS", settings);
@@ -98,7 +98,7 @@ final class Bundle {
         return entryPoints;
     }
 
-    /// @param head the title and what else describes the page; see [HtmlHead]
+    /// @param head the title and metadata; see [HtmlHead]
     CompressedBody document(String entryPoint, ShopView shop, String head, Language language) {
         var translated = Objects.requireNonNull(documents.get(entryPoint));
         var document = Objects.requireNonNull(translated.get(language));

@@ -25,7 +25,7 @@ class CatalogueClient {
 
     private static final Logger log = LoggerFactory.getLogger(CatalogueClient.class);
 
-    /// The timeout is short because the response to a page request waits for the answer.
+    /// Short, because a page load waits for this response.
     static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private static final int PAGE_SIZE = 100;
@@ -38,7 +38,7 @@ class CatalogueClient {
         this.calls = calls;
     }
 
-    /// Completes empty if there is no such wine, and fails if the service gives no usable answer.
+    /// Completes empty if there is no such wine, and fails without a usable response.
     Mono<JsonNode> wine(String id) {
         return one("/api/products/", id);
     }
@@ -56,8 +56,8 @@ class CatalogueClient {
                 .defaultIfEmpty(MissingNode.getInstance());
     }
 
-    /// Returns a release of this wine that is planned or open. Completes empty if there is none,
-    /// and fails if the service gives no usable answer.
+    /// Returns a planned or open release of this wine. Completes empty if there is none, and fails
+    /// without a usable response.
     Mono<JsonNode> releaseOf(String wineId) {
         return parsed(cache.getRecent("/api/events?current=true&size=" + PAGE_SIZE, null))
                 .flatMapIterable(page -> page.path("content").values())
@@ -92,8 +92,8 @@ class CatalogueClient {
         return all(UpstreamService.ORDER_SERVICE, "/api/events?size=" + PAGE_SIZE);
     }
 
-    /// The id in the answer is checked, because some paths of the same form are other resources,
-    /// such as `/api/products/countries`.
+    /// Checks the ID in the response, because paths such as `/api/products/countries` have the same
+    /// form but are other resources.
     private Mono<JsonNode> one(String parent, String id) {
         return parsed(cache.getRecent(parent + id, null))
                 .filter(found -> id.equalsIgnoreCase(found.path("id").asString("")));
@@ -132,7 +132,6 @@ class CatalogueClient {
                         e ->
                                 log.atWarn()
                                         .addKeyValue("cause", e.toString())
-                                        .log(
-                                                "catalogue not read for a page's head or the sitemap"));
+                                        .log("failed to fetch catalogue for page head or sitemap"));
     }
 }

@@ -26,7 +26,7 @@ import org.springframework.web.util.HtmlUtils;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/// `robots.txt`, the sitemap, and the pictures of links to wines without a photo.
+/// Serves `robots.txt`, the sitemap, and link preview images for wines without a photo.
 @Configuration(proxyBeanMethods = false)
 class CrawlerRoutes {
 
@@ -60,7 +60,7 @@ class CrawlerRoutes {
                                 .cache(_ -> KEPT_FOR, _ -> FAILURE_KEPT_FOR, () -> Duration.ZERO));
     }
 
-    /// These routes come first, because [PageRoutes] answers unknown paths with a "not found" page.
+    /// These routes precede the catch-all 404 route in [PageRoutes].
     @Bean
     @Order(0)
     RouterFunction<ServerResponse> crawlers() {

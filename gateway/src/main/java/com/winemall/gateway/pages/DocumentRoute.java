@@ -20,7 +20,7 @@ import org.springframework.http.HttpMethod;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
-/// Answers the address of each page with one of the [HtmlDocuments], or with the [WaitingPage].
+/// Serves each page URL with one of the [HtmlDocuments], or with the [WaitingPage].
 @Component
 class DocumentRoute implements DirectRoute {
 
@@ -44,7 +44,7 @@ class DocumentRoute implements DirectRoute {
 
     private final Set<String> fixed = new HashSet<>();
 
-    /// The paths that end with a variable, by what comes before it.
+    /// The paths that end with a variable, keyed by prefix.
     private final Map<String, String> byParent = new HashMap<>();
 
     private final HtmlDocuments documents;

@@ -2,7 +2,7 @@ package com.winemall.gateway.pages;
 
 /// A part of a document's head.
 ///
-/// @param isComplete false if something was left out because it could not be read
+/// @param isComplete whether all of its data could be fetched
 record HeadFragment(String html, boolean isComplete) {
 
     HeadFragment and(HeadFragment more) {

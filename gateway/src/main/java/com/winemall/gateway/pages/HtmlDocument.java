@@ -10,7 +10,7 @@ import org.springframework.http.MediaType;
 /// @param isPublic whether a cache in front of the gateway may give it to all visitors
 record HtmlDocument(HttpStatus status, CompressedBody content, String policy, boolean isPublic) {
 
-    /// A browser asks each time, because a document has the time and the state of a release. The
+    /// Browsers always revalidate, because a document embeds the time and the release state. The
     /// response does not vary by cookie: a public document also works for a member.
     private static final String PUBLIC = "public, max-age=0, s-maxage=1, must-revalidate";
 

@@ -21,22 +21,20 @@ import org.springframework.security.oauth2.jwt.Jwt;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
-/// Writes the documents of the storefront and the operators' console. Each has one document for all
-/// its pages: what to show is decided in the browser, by the address. Only its [HtmlHead] and its
-/// [Preloads] differ. All visitors who ask for the same variant within a second get the same bytes.
+/// Renders the HTML shells of the storefront and the console. Routing is client-side, so pages
+/// differ only in their [HtmlHead] and [Preloads]. Each variant is cached for one second.
 @Component
 class HtmlDocuments {
 
-    /// This Content-Security-Policy forbids resources from other origins, inline scripts, `eval`,
-    /// and showing the page inside a frame. The console has a frame of its own, for the preview of
-    /// a mail.
+    /// The Content Security Policy (CSP) forbids cross-origin resources, inline scripts, `eval` and
+    /// framing (clickjacking). The console has its own frame for email previews.
     private static final String POLICY =
             "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:;"
                     + " connect-src 'self'; frame-src 'self'; base-uri 'none'; form-action 'none';"
                     + " frame-ancestors 'none'; require-trusted-types-for 'script'; trusted-types";
 
-    /// The policy of the pages that open a payment provider's window. It allows the provider's
-    /// scripts and images, calls to the provider, and its window in a frame, which a form may open.
+    /// The CSP for pages that open a payment provider's window. It allows the provider's scripts,
+    /// images, requests, frames and form targets.
     private static final String PAYMENT_POLICY =
             "default-src 'none'; script-src 'self' ORIGINS; style-src 'self' 'unsafe-inline';"
                     + " img-src 'self' data: ORIGINS; connect-src 'self' ORIGINS;"
@@ -115,8 +113,8 @@ class HtmlDocuments {
         return document(entryPoint, HttpStatus.NOT_FOUND, heads.unlisted(), language, false);
     }
 
-    /// An incomplete document is not shared, because the cause may be that this visitor has used up
-    /// their share of calls.
+    /// An incomplete document is not cached, because the cause may be this visitor's exhausted
+    /// quota.
     private Mono<HtmlDocument> write(Variant variant, Moment now, @Nullable Jwt member) {
         var address = variant.address();
         var entryPoint = entryPointOf(address);
@@ -145,8 +143,8 @@ class HtmlDocuments {
                 .switchIfEmpty(Mono.fromSupplier(() -> notFound(entryPoint, variant.language())));
     }
 
-    /// A document has links to the origin of its request, which a visitor must not choose for
-    /// others.
+    /// Prevents cache poisoning: a document links to its request's origin, which the client
+    /// controls.
     private boolean isPublic(Variant variant) {
         var page = variant.address().page();
         return variant.accessLevel() == AccessLevel.VISITOR
@@ -174,8 +172,8 @@ class HtmlDocuments {
         return Objects.requireNonNullElseGet(address.language(), () -> languageOf(request));
     }
 
-    /// Chooses as the page does: the browser's first language, or else English, or else the main
-    /// language. Search engines and other programs name no language or `*`, and get the main one.
+    /// Negotiates the language as the page does: the browser's first language, then English, then
+    /// the main language. Crawlers and other clients that send none or `*` get the main one.
     private Language languageOf(HttpHeaders request) {
         var shop = settings.get();
         var accepted = request.getFirst(HttpHeaders.ACCEPT_LANGUAGE);
@@ -185,7 +183,7 @@ class HtmlDocuments {
                         Languages.accepted(accepted.split(",", 2)[0], shop.offeredLanguages()));
     }
 
-    /// Everything about a request that its document depends on.
+    /// The cache key of a document.
     private record Variant(PageAddress address, Language language, AccessLevel accessLevel) {}
 
     private record Moment(long second, ShopSettings settings) {}

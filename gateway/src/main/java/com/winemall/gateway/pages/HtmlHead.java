@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.web.util.HtmlUtils;
 import tools.jackson.databind.JsonNode;
 
-/// What a document tells search engines and messengers, which do not run its scripts.
+/// Metadata for search engines and link previews, which do not run the page's scripts.
 ///
 /// @param picture an absolute URL
 /// @param product a `schema.org/Product`
@@ -35,13 +35,13 @@ record HtmlHead(
         return plain(look) + "\n    " + meta("name", "robots", "noindex");
     }
 
-    /// The head that is used while a service does not answer. It has no `noindex`, so that search
-    /// engines keep the page.
+    /// The fallback head while a service is unavailable. It omits `noindex`, so the page stays
+    /// indexed.
     static String plain(Look look) {
         return titleAndIcon(look.name(), look);
     }
 
-    /// @param languages if there are several, links give the page's address in each of them
+    /// @param languages the shop's languages. If there are several, each gets an alternate link
     String html(List<Language> languages) {
         List<String> tags = new ArrayList<>();
         tags.add(titleAndIcon(title + " – " + look.name(), look));
@@ -57,7 +57,7 @@ record HtmlHead(
             languages.forEach(it -> tags.add(alternate(it.code(), address.in(it))));
         }
         if (product != null) {
-            // Escaping `<` keeps a text of the merchant from closing the script element.
+            // Escaping `<` stops merchant content from closing the script element (XSS).
             var json = product.toString().replace("<", "\\u003c");
             tags.add("<script type=\"application/ld+json\">" + json + "</script>");
         }

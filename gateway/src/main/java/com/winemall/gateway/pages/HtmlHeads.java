@@ -65,12 +65,12 @@ class HtmlHeads {
         return settings.get().look();
     }
 
-    /// Returns the tags for the head of a page that search engines must not list.
+    /// Returns the head tags for a page that must not be indexed.
     String unlisted() {
         return HtmlHead.unlisted(look());
     }
 
-    /// Returns the tags for the head of a page whose service does not answer.
+    /// Returns the fallback head tags for a page whose service is unavailable.
     String plain() {
         return HtmlHead.plain(look());
     }
@@ -86,8 +86,8 @@ class HtmlHeads {
         return KEYS.keySet();
     }
 
-    /// Returns the tags for the page's head, or empty if the page is about a wine or a release that
-    /// does not exist. The result fails if a service gives no usable answer.
+    /// Returns the head tags, or empty if the page's wine or release does not exist. Fails without
+    /// a usable response from a service.
     Mono<String> html(PageAddress address) {
         var page = address.page();
         var key = KEYS.get(page);

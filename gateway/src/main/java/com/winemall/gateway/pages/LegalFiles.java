@@ -23,8 +23,8 @@ import org.springframework.core.io.Resource;
 /// newest.
 record LegalFiles(NavigableMap<String, LocalizedText> versions) {
 
-    /// @param name `terms` or `privacy`
-    /// @param directory null for the template that comes with the gateway
+    /// @param name the text's name, `terms` or `privacy`
+    /// @param directory the directory to read; null for the bundled template
     /// @throws InvalidSetting if there is no version, or a version lacks its English text
     static LegalFiles read(String name, @Nullable Path directory) {
         Function<String, Resource> files =

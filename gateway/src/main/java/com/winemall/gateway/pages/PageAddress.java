@@ -3,12 +3,12 @@ package com.winemall.gateway.pages;
 import com.winemall.contracts.Language;
 import org.jspecify.annotations.Nullable;
 
-/// The address at which a page was requested.
+/// The URL of a requested page.
 ///
 /// @param origin the scheme, host and port
 /// @param page a path of `paths.json`, such as `/orders/{id}`
-/// @param id what stands for the variable in that path; empty if it has none
-/// @param language the one that the address names, as in `?lang=fr`, if the shop offers it
+/// @param id the value of the path variable; empty if there is none
+/// @param language the language in the URL, as in `?lang=fr`, if the shop offers it
 
 record PageAddress(String origin, String page, String id, @Nullable Language language) {
 

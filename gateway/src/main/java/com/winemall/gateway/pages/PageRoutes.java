@@ -22,8 +22,8 @@ import org.springframework.web.reactive.function.server.ServerRequest;
 import org.springframework.web.reactive.function.server.ServerResponse;
 import reactor.core.publisher.Mono;
 
-/// Serves the assets, the barcodes and the page "not found". That page is a route of Spring, unlike
-/// those of [DocumentRoute], because it answers only what no other route has taken.
+/// Serves assets, barcodes and the 404 page. Unlike the pages of [DocumentRoute], the 404 page is a
+/// Spring route, because it is the catch-all.
 @Configuration(proxyBeanMethods = false)
 class PageRoutes {
 

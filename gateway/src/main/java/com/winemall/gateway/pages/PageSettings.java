@@ -10,12 +10,11 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
-/// @param directory if set, the pages are read from it at each request, which is meant for
-///   development; otherwise the pages that were built into the gateway are served
+/// @param directory the directory to reload the pages from on every request, for development; if
+///   unset, the bundled pages are served
 /// @param paymentOrigins the origins whose scripts and windows the pages `/pay/{id}` and
 ///   `/identify` may load, besides those of PortOne or Stripe themselves
-/// @param faultPanel the address of the page on which administrators inject faults into the local
-///   mall; the console links to it
+/// @param faultPanel the URL of the local mall's fault injection panel, which the console links to
 @ConfigurationProperties("winemall.pages")
 record PageSettings(
         @Nullable Path directory,

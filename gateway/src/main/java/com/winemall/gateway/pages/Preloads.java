@@ -16,9 +16,8 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Embeds the API answers that a page needs in its document, for the pages that crowds open. The
-/// page can then be shown without a further request. An answer is left out if the visitor may not
-/// read it or if it does not come in time; the page requests whatever is missing.
+/// Embeds API responses in the HTML of high-traffic pages, so that they render without another
+/// round trip. A forbidden or late response is omitted, and the page fetches it itself.
 @Component
 class Preloads {
 
@@ -27,8 +26,8 @@ class Preloads {
     private static final String CLOSURE = "/api/closure";
     private static final String STORES = "/api/stores";
 
-    /// The paths of cached answers, by the paths of the pages. A release also brings its wines. It
-    /// has the stores because a winner chooses one right after the click, when the shop is busiest.
+    /// The API paths to preload, keyed by page. A release also preloads its wines, and the stores,
+    /// because winners choose one at peak load.
     private static final Map<String, List<String>> PATHS =
             Map.ofEntries(
                     page(HtmlHeads.RELEASE, RELEASE, STORY, CLOSURE, "/api/fulfilment", STORES),
@@ -81,7 +80,7 @@ class Preloads {
                 .map(item -> "/api/products/" + item.path("productId").asString(""));
     }
 
-    /// @param missing gets the path, unless the visitor may not read it
+    /// @param missing the set that collects paths that could not be fetched, except forbidden ones
     private Flux<Answer> read(String path, @Nullable Jwt member, Set<String> missing) {
         if (cache.has(path, member)) {
             missing.add(path);
@@ -99,11 +98,11 @@ class Preloads {
                 answers.stream()
                         .map(answer -> "\"" + answer.path() + "\":" + answer.body())
                         .collect(Collectors.joining(",", "{", "}"));
-        // Escaping `<` keeps a text of the merchant from closing the script element.
+        // Escaping `<` stops merchant content from closing the script element (XSS).
         return "\n    <script type=\"application/json\" id=\"answers\" data-second=\"%d\">%s</script>"
                 .formatted(clock.instant().getEpochSecond(), json.replace("<", "\\u003c"));
     }
 
-    /// @param path needs no escaping in JSON, because cached paths have no special characters
+    /// @param path the API path, which has no characters that need JSON escaping
     private record Answer(String path, String body) {}
 }

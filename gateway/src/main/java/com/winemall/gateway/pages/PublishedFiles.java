@@ -17,11 +17,11 @@ import org.springframework.web.server.ResponseStatusException;
 import reactor.core.publisher.Mono;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Reads the shop's pictures and the earlier versions of its texts from order-service. They never
-/// change, so each is read once and then served from memory.
+/// A read-through cache of the shop's images and earlier legal texts, which are immutable and come
+/// from order-service.
 ///
-/// The results fail with a [ResponseStatusException]: 404 for an unknown file, and 503 while
-/// order-service does not answer.
+/// Results fail with a [ResponseStatusException]: 404 for an unknown file, and 503 while
+/// order-service is unavailable.
 @Component
 class PublishedFiles {
 
@@ -30,7 +30,7 @@ class PublishedFiles {
     private static final int FILES_MAX = 32;
     private static final Duration FAILURE_KEPT_FOR = Duration.ofSeconds(1);
 
-    /// These requests have no rate limit, so only this many calls run at a time.
+    /// A bulkhead, because these requests have no rate limit.
     private static final int CALLS_MAX = 16;
 
     private static final int CALLS_PER_ADDRESS_MAX = 4;
@@ -38,7 +38,7 @@ class PublishedFiles {
     private final Cache<String, Object> files =
             Caffeine.newBuilder().maximumSize(FILES_MAX).build();
 
-    /// The visitors who ask for a file at the same time share one call.
+    /// Coalesces concurrent requests for the same file.
     private final Cache<String, Mono<?>> recentCalls =
             Caffeine.newBuilder().maximumSize(1_000).expireAfterWrite(FAILURE_KEPT_FOR).build();
 
@@ -56,8 +56,8 @@ class PublishedFiles {
                 : Mono.error(new ResponseStatusException(HttpStatus.NOT_FOUND));
     }
 
-    /// @param section `TERMS` or `PRIVACY`
-    /// @param version one that the settings list
+    /// @param section the settings section, `TERMS` or `PRIVACY`
+    /// @param version a version listed in the settings
     Mono<LocalizedText> text(String section, String version) {
         return get("/shop-texts/" + section + "/" + version, LocalizedText.class);
     }
@@ -90,7 +90,7 @@ class PublishedFiles {
                 });
     }
 
-    /// @param type `image/jpeg` or `image/png`
+    /// @param type the media type, `image/jpeg` or `image/png`
     @SuppressWarnings("ArrayRecordComponent") // never compared
     record Picture(String type, byte[] content) {}
 }

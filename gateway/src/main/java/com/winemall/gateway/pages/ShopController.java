@@ -24,8 +24,8 @@ import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.server.ResponseStatusException;
 import reactor.core.publisher.Mono;
 
-/// Serves what the law requires a shop to show: the seller, the terms of sale and the privacy
-/// policy. The gateway answers these requests itself, so that they work while any service is down.
+/// Serves the legally required business details, terms of sale and privacy policy. The gateway
+/// serves them itself, so they stay available during a service outage.
 @RestController
 class ShopController {
 
@@ -57,14 +57,12 @@ class ShopController {
     }
 
     @Operation(
-            summary = "Get the seller and the terms under which the shop sells",
+            summary = "Retrieve the shop",
             description =
                     """
-                    The answer has the seller, the currency with the decimals of all amounts,
-                    whether the shop is in trial mode, the versions of the terms and the privacy
-                    policy, the shop's name and look, and whether it has opened. A shop that has not
-                    opened may lack the seller's particulars. `languages` lists those that the
-                    merchant offers to customers, the main one first.
+                    Returns the shop's business details, branding, currency, languages, legal text
+                    versions, and launch and trial status. Business details may be missing until the
+                    shop opens.
                     """)
     @PermitAll
     @GetMapping("/api/shop")
@@ -78,35 +76,34 @@ class ShopController {
         return view;
     }
 
+    /// @param version the version to retrieve; defaults to the current one
     @Operation(
-            summary = "Get the terms of sale",
-            description =
-                    """
-                    Without `version`, the answer has the version that is in force. `versions` lists
-                    all, and any other gets 404 `NOT_FOUND`.
-                    """)
+            summary = "Retrieve the terms of sale",
+            description = "Returns 404 `NOT_FOUND` for a version not listed in `versions`.")
     @PermitAll
     @GetMapping("/api/shop/terms")
     Mono<LegalTextView> terms(@RequestParam(required = false) @Nullable String version) {
         return viewOf("TERMS", settings.get().texts().terms(), terms, version);
     }
 
+    /// @param version the version to retrieve; defaults to the current one
     @Operation(
-            summary = "Get the privacy policy",
-            description =
-                    """
-                    Without `version`, the answer has the version that is in force. `versions` lists
-                    all, and any other gets 404 `NOT_FOUND`.
-                    """)
+            summary = "Retrieve the privacy policy",
+            description = "Returns 404 `NOT_FOUND` for a version not listed in `versions`.")
     @PermitAll
     @GetMapping("/api/shop/privacy")
     Mono<LegalTextView> privacy(@RequestParam(required = false) @Nullable String version) {
         return viewOf("PRIVACY", settings.get().texts().privacy(), privacy, version);
     }
 
+    /// @param name the image's file name
     @Operation(
-            summary = "Get the shop's logo, or the picture of its first page or of a sale event",
-            description = "The answer can be cached forever. An unknown name gets 404 `NOT_FOUND`.")
+            summary = "Download a shop image",
+            description =
+                    """
+                    Returns the logo, home page image or a sale event's image. The response can be
+                    cached indefinitely. An unknown name returns 404 `NOT_FOUND`.
+                    """)
     @PermitAll
     @GetMapping(
             path = Look.PICTURES + "{name}",
@@ -127,8 +124,8 @@ class ShopController {
 
     /// The versions that were published in the console come before those of the files.
     ///
-    /// @param text null if none was published in the console
-    /// @param wanted null for the version in force
+    /// @param text the text published in the console; null if there is none
+    /// @param wanted the requested version; null for the current one
     private Mono<LegalTextView> viewOf(
             String section, @Nullable LegalText text, LegalFiles files, @Nullable String wanted) {
         var version = wanted == null ? inForce(text, files) : wanted;
@@ -149,6 +146,10 @@ class ShopController {
                 .switchIfEmpty(Mono.error(() -> new ResponseStatusException(HttpStatus.NOT_FOUND)));
     }
 
-    /// @param versions newest first
+    /// A version of the terms of sale or privacy policy.
+    ///
+    /// @param version the version of this text
+    /// @param versions all versions, newest first
+    /// @param text the text in each language
     record LegalTextView(String version, List<String> versions, LocalizedText text) {}
 }

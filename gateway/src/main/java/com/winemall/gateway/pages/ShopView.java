@@ -14,30 +14,37 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Who sells, and under which terms.
+/// The shop's public business details, branding and selling terms.
 ///
 /// @param name the seller's legal name
-/// @param shopName what customers call the shop
-/// @param logo the path of the logo
-/// @param accent the merchant's colour as `#rrggbb`
-/// @param colours the CSS custom properties that follow from `accent`, adjusted for contrast
-/// @param intro a few lines for the first page
-/// @param picture the path of a picture for the first page
-/// @param open false until the merchant has opened the shop
-/// @param languages those that the shop offers, the main one first
-/// @param zone the time zone in which the pages show times
-/// @param country the seller's country, in two letters; the pages mention Korean rules only if it
-///   is Korea
-/// @param withdrawalDays the number of days within which a customer can give wine back
-/// @param pricePerLitre whether each price of a wine is also shown per litre
-/// @param ageToConfirm the age that buyers confirm to have reached; absent if an agency checks it
-/// @param currency its ISO 4217 code
+/// @param representative the business's legal representative
+/// @param address the business address
+/// @param phone the contact phone number
+/// @param email the contact email address
+/// @param businessNumber the business registration number
+/// @param mailOrderNumber the Korean mail-order registration number
+/// @param country the seller's ISO 3166-1 alpha-2 country code
+/// @param withdrawalDays the return period, in days
+/// @param pricePerLitre whether prices are also shown per litre
+/// @param ageToConfirm the minimum age that buyers must confirm, in years; absent if an identity
+///   provider verifies it
+/// @param currency the ISO 4217 currency code
 /// @param currencyDigits the number of decimals of the currency; all amounts are in its minor unit
 /// @param trial whether the shop is in trial mode, in which no order is shipped
-/// @param terms the version in force
-/// @param privacy the version in force
-/// @param waysToPay those that the merchant has turned on; a customer or a sale may have fewer
-/// @param invoices whether a payment gets an invoice; absent if the shop has never issued any
+/// @param terms the current version of the terms of sale
+/// @param privacy the current version of the privacy policy
+/// @param languages the offered languages, primary language first
+/// @param shopName the shop's display name
+/// @param logo the logo's URL path
+/// @param accent the brand colour, as `#rrggbb`
+/// @param colours the CSS custom properties derived from `accent`, adjusted for contrast
+/// @param intro the home page introduction
+/// @param picture the URL path of the home page image
+/// @param open whether the merchant has opened the shop
+/// @param zone the time zone in which times are displayed
+/// @param waysToPay the enabled payment methods; fewer may apply to a given customer or sale
+/// @param invoices whether invoices are issued for payments; absent if the shop has never issued
+///   any
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 record ShopView(
         @Nullable String name,

@@ -17,9 +17,8 @@ import org.springframework.web.reactive.function.server.ServerRequest;
 import org.springframework.web.reactive.function.server.ServerResponse;
 import reactor.core.publisher.Mono;
 
-/// The address at which mails show a wine. It redirects to the wine's present photo, so a mail
-/// keeps its picture when the merchant replaces the photo. If there is no photo to show, it
-/// redirects to a drawn bottle, so that no mail has a broken picture.
+/// A stable wine image URL for emails. It redirects to the current photo, or to a placeholder
+/// bottle, so images in sent emails never break.
 @Configuration(proxyBeanMethods = false)
 class WinePictureRoute {
 
@@ -33,7 +32,7 @@ class WinePictureRoute {
         this.catalogue = catalogue;
     }
 
-    /// This route comes first, because [PageRoutes] answers unknown paths with a "not found" page.
+    /// This route precedes the catch-all 404 route in [PageRoutes].
     @Bean
     @Order(0)
     RouterFunction<ServerResponse> winePictures() {

@@ -25,11 +25,10 @@ import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 import reactor.netty.channel.AbortedException;
 
-/// Calls the instances of a service in turn, each behind circuit breakers of its own. Any HTTP
-/// response counts as a success, a 503 included.
+/// A client-side round-robin load balancer with circuit breakers per instance. Thread-safe.
 ///
-/// An open breaker refuses all customers, so only the service's own failures count: it cannot be
-/// reached, does not answer in time, or breaks the connection.
+/// An open breaker affects all customers, so only connection failures and timeouts count against
+/// it. Any HTTP response is a success, including a 503.
 @Component
 public class LoadBalancer {
 
@@ -48,8 +47,8 @@ public class LoadBalancer {
     private final ServiceInstances instances;
     private final CircuitBreakerRegistry breakers;
 
-    /// Calls are counted separately for each upstream. With a single counter, calls that alternate
-    /// between two services would always reach the same instance of each.
+    /// One counter per upstream. With a shared counter, requests that alternate between two
+    /// services would always reach the same instance of each.
     private final Map<Upstream, AtomicInteger> calls = new ConcurrentHashMap<>();
 
     LoadBalancer(ServiceInstances instances, CircuitBreakerRegistry breakers, Quotas quotas) {
@@ -58,15 +57,15 @@ public class LoadBalancer {
         this.breakers = breakers;
     }
 
-    /// Calls the next instance if one refuses the connection: nothing was sent to it, so this is
-    /// safe for any request.
+    /// Fails over to the next instance if a connection is refused. Nothing was sent, so this is
+    /// safe even for non-idempotent requests.
     ///
-    /// @param call is given the address of an instance
+    /// @param call the function that sends the request to an instance's address
     public <T> Mono<T> call(Upstream upstream, Function<URI, Mono<T>> call) {
         return call(upstream, null, call);
     }
 
-    /// @param client whose request is passed on; null for a call of the gateway itself
+    /// @param client the client whose request is proxied; null for the gateway's own requests
     <T> Mono<T> call(Upstream upstream, @Nullable Client client, Function<URI, Mono<T>> call) {
         var addresses = instances.of(upstream.service());
         int turn = calls.computeIfAbsent(upstream, _ -> new AtomicInteger()).getAndIncrement();

@@ -11,7 +11,8 @@ import org.springframework.stereotype.Component;
 import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Mono;
 
-/// Rejects paths that a service could read differently, like those with `..` or an encoded slash.
+/// Prevents path traversal by rejecting ambiguous paths, such as those with `..` or an encoded
+/// slash.
 @Component
 class PathFirewall implements GlobalFilter, Ordered {
 

@@ -19,8 +19,8 @@ import reactor.core.Disposables;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/// Asks order-service for newer settings every second. While it does not answer, the read models of
-/// other services are read, so a gateway that starts during its outage still gets the last version.
+/// Polls order-service for the shop settings every second. It falls back to other services' read
+/// models, so a gateway that starts during an outage still gets the latest version.
 @Component
 class PolledSettings implements CurrentSettings, SmartLifecycle {
 
@@ -33,7 +33,7 @@ class PolledSettings implements CurrentSettings, SmartLifecycle {
                     UpstreamService.USER_SERVICE);
     private static final Duration READ_INTERVAL = Duration.ofSeconds(1);
 
-    /// The start waits this long at most, because the gateway has to start without any service.
+    /// Bounds the wait at startup, because the gateway must start even if every service is down.
     private static final Duration FIRST_READ_MAX = Duration.ofSeconds(10);
 
     private final ServiceCalls calls;
@@ -61,13 +61,13 @@ class PolledSettings implements CurrentSettings, SmartLifecycle {
                     if (!isFailing.getAndSet(!hasAnswered) && !hasAnswered) {
                         log.atWarn()
                                 .addKeyValue("version", current.version())
-                                .log("shop settings not read from any service; will be retried");
+                                .log("failed to fetch shop settings from any service; retrying");
                     }
                 })
                 .then();
     }
 
-    /// Returns whether the service has answered.
+    /// Returns whether the service responded.
     private Mono<Boolean> readFrom(UpstreamService service) {
         var path = "/shop-settings?after=" + current.version();
         return calls.get(new Upstream(service, TimeoutProfile.LIVE), path, Map.of())

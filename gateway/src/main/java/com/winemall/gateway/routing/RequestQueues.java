@@ -17,14 +17,14 @@ import reactor.pool.Pool;
 import reactor.pool.PoolBuilder;
 import reactor.pool.PooledRef;
 
-/// Limits how many requests a service gets at a time. The others wait here in the order of their
-/// arrival, which costs next to nothing (ADR 72).
+/// A bulkhead that limits concurrent requests per service. Excess requests wait in a cheap FIFO
+/// queue (ADR 72). Thread-safe.
 ///
-/// A service that got all requests of a crowd at once would start them all and finish few in time.
-/// The clients would then repeat the others, and keep it overloaded.
+/// Without this backpressure, a spike would make most requests time out, and the resulting retry
+/// storm would keep the service overloaded.
 ///
-/// Only a few requests of one address are in a service's queue or at the service. Its others wait
-/// in a queue of their own, so they delay no other address and need not be refused.
+/// For fair queueing, each IP address has only a few requests queued for or running at a service.
+/// The rest wait in its own queue, so they delay no other address and need not be rejected.
 @Component
 public class RequestQueues {
 
@@ -59,11 +59,10 @@ public class RequestQueues {
         this.meters = meters;
     }
 
-    /// Makes the call when its turn has come, or at once if its profile has no limit. A caller who
-    /// cancels leaves the queue.
+    /// Sends the request once it has a permit, or immediately if its profile has no limit.
+    /// Cancellation removes it from the queue.
     ///
-    /// @return an error, without the call having been made, if the queue is full or the turn does
-    ///   not come in time
+    /// @return the result, or an error with nothing sent if the queue is full or the wait times out
     <T> Mono<T> inTurn(Upstream upstream, Client client, Supplier<Mono<T>> call) {
         var limit = limits.get(upstream.profile());
         if (limit == null) {
@@ -144,10 +143,10 @@ public class RequestQueues {
         return pool;
     }
 
-    /// @param name see [Client#group]
+    /// @param name the value of [Client#group]
     private record Group(Upstream upstream, String name) {}
 
-    /// @param requests those that have a permit or wait for one
+    /// @param requests the number of requests that hold or await a permit
     private record OwnQueue(Pool<Object> permits, int requests) {
 
         OwnQueue plus(int more) {

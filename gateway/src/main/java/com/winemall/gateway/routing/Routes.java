@@ -28,8 +28,7 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
 import org.springframework.web.server.ServerWebExchange;
 
-/// Which path leads to which service. The first matching route is taken; paths without a route
-/// cannot be reached from outside.
+/// The routing table. The first match wins, and paths without a route are not exposed.
 @Configuration(proxyBeanMethods = false)
 class Routes {
 

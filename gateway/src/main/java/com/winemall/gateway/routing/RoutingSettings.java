@@ -12,10 +12,10 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.validation.annotation.Validated;
 
-/// Where the services are, and how many requests they get at a time.
+/// Service addresses and concurrency limits.
 ///
-/// @param requestsAtOnceMax how many requests of a profile each service gets from this gateway at a
-///   time; a profile that is absent has no limit
+/// @param requestsAtOnceMax the maximum concurrent requests from this gateway to each service, per
+///   profile; an absent profile is unlimited
 @Validated
 @ConfigurationProperties("winemall")
 public record RoutingSettings(
@@ -55,7 +55,7 @@ public record RoutingSettings(
         }
     }
 
-    /// @param file lists the instances of services that have several, in lines like
+    /// @param file the file that lists service instances, in lines like
     ///   `order-service=http://127.0.0.1:8083,http://127.0.0.1:8183`. Not needed in a cluster.
     record Instances(@Nullable Path file) {}
 }

@@ -25,14 +25,15 @@ import reactor.netty.http.client.HttpClient;
 import reactor.netty.http.client.HttpClientResponse;
 import reactor.netty.resources.LoopResources;
 
-/// Makes the gateway's own calls to services, which belong to no single request of a client.
+/// The non-blocking HTTP client for the gateway's own requests to services, as opposed to proxied
+/// ones.
 @Component
 public class ServiceCalls {
 
     private static final String LINES_OR_JSON = "application/x-ndjson, application/json";
 
-    /// On the web server's event loops, each batch of entries would wait behind the frames and
-    /// requests of the whole crowd, on its way out and on its way back.
+    /// A dedicated event loop. On the web server's loops, entry batches would queue behind all
+    /// client traffic in both directions.
     private final LoopResources ownLoop = LoopResources.create("batches", 1, true);
 
     private final StringDecoder lineDecoder = StringDecoder.allMimeTypes(List.of("\n"), true);
@@ -47,7 +48,7 @@ public class ServiceCalls {
         this.http = http;
         this.timeouts = timeouts;
         this.keys = keys;
-        // Like any other answer of a service, a line may have any length.
+        // Like other service responses, a line has no size limit.
         lineDecoder.setMaxInMemorySize(-1);
     }
 
@@ -58,7 +59,7 @@ public class ServiceCalls {
 
     /// Like [#get].
     ///
-    /// @param body as JSON
+    /// @param body the JSON request body
     public Mono<Response> post(
             Upstream upstream, String path, Map<String, String> headers, byte[] body) {
         return call(
@@ -69,10 +70,10 @@ public class ServiceCalls {
                 Mono.just(body).map(Unpooled::wrappedBuffer));
     }
 
-    /// Like [#post], for a service that may answer in several lines (NDJSON). Each line is a
-    /// response of its own, and has the whole timeout. The circuit breaker sees only the first.
+    /// Like [#post], for a streamed NDJSON response. Each line is a separate response with the full
+    /// timeout. The circuit breaker sees only the first.
     ///
-    /// @return completes with the first line, and gives all lines to each subscriber
+    /// @return a result that completes on the first line, and replays all lines to each subscriber
     public Mono<Flux<Response>> postForLines(Upstream upstream, String path, byte[] body) {
         var client = client(Map.of(HttpHeaders.ACCEPT, LINES_OR_JSON)).runOn(ownLoop);
         return instances.call(
@@ -136,14 +137,14 @@ public class ServiceCalls {
         ownLoop.dispose();
     }
 
-    /// What a service has answered.
+    /// A service's HTTP response.
     public record Response(int status, String body) {
 
         public boolean isOk() {
             return status == HttpStatus.OK.value();
         }
 
-        /// Whether nothing has the id in the path. A malformed id is answered with 400.
+        /// Whether the resource does not exist. That includes a 400 for a malformed ID.
         public boolean isUnknown() {
             return status == HttpStatus.NOT_FOUND.value()
                     || status == HttpStatus.BAD_REQUEST.value();

@@ -25,9 +25,8 @@ import reactor.core.Disposables;
 import reactor.core.publisher.Flux;
 import reactor.core.scheduler.Schedulers;
 
-/// The addresses of each service's instances. In a cluster that is one address per service, and the
-/// cluster balances the load. The local mall lists its instances in a file that is read again when
-/// instances start and stop.
+/// Service discovery. In a cluster, each service has one address and the cluster balances the load.
+/// The local mall lists its instances in a file, which is reloaded when they start or stop.
 @Component
 class ServiceInstances {
 

@@ -3,7 +3,7 @@ package com.winemall.gateway.routing;
 import java.time.Duration;
 import org.springframework.stereotype.Component;
 
-/// Gives each call to a service its timeout. Tests replace this bean to shorten single calls.
+/// Supplies upstream timeouts. Tests replace this bean to shorten individual ones.
 @Component
 public class ServiceTimeouts {
 

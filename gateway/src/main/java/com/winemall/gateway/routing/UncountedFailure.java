@@ -1,6 +1,7 @@
 package com.winemall.gateway.routing;
 
-/// Carries a failure past a circuit breaker, which `application.yaml` tells to ignore this class.
+/// Wraps a failure that circuit breakers must not count. `application.yaml` configures them to
+/// ignore this class.
 final class UncountedFailure extends RuntimeException {
 
     final Throwable failure;

@@ -7,7 +7,7 @@ import java.util.Objects;
 import org.springframework.cloud.gateway.route.Route;
 import org.springframework.web.server.ServerWebExchange;
 
-/// What a route leads to.
+/// A route's target service and timeout profile.
 public record Upstream(UpstreamService service, TimeoutProfile profile) {
 
     private static final String METADATA = "upstream";

@@ -20,7 +20,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Mono;
 
-/// Answers 503 if a service does not respond, or stops in the middle of a short response.
+/// Returns 503 if a service does not respond, or truncates a short response.
 @Component
 class UpstreamErrors implements GlobalFilter, Ordered {
 

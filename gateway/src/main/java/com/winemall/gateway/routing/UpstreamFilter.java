@@ -17,8 +17,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Mono;
 
-/// Lets a request wait for its turn, chooses the instance that the framework's filters then call,
-/// and limits how long that call may take.
+/// Applies the request queue, load balancing and the timeout to a proxied request.
 @Component
 class UpstreamFilter implements GlobalFilter, Ordered {
 

@@ -1,5 +1,5 @@
-/// Which path leads to which service, and how that service is called, for a client or for the
-/// gateway itself. Start reading at [Routes].
+/// Routing, load balancing, timeouts, circuit breakers and bulkheads for upstream requests. Start
+/// with [Routes].
 @ApplicationModule(allowedDependencies = {"server"})
 @NullMarked
 package com.winemall.gateway.routing;

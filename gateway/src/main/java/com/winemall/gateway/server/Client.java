@@ -6,12 +6,12 @@ import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.server.reactive.ServerHttpRequest;
 
-/// Whose limits and quotas apply to a request.
+/// The identity that a request's rate limits and quotas are keyed by.
 ///
-/// @param customer null without login
+/// @param customer the customer ID; null for an anonymous visitor
 public record Client(@Nullable String customer, InetAddress address) {
 
-    /// The attribute that names the client of a request which is passed on to a service.
+    /// The exchange attribute that holds a proxied request's client.
     public static final String ATTRIBUTE = Client.class.getName();
 
     private static final int IPV6_NETWORK_BYTES = 8;

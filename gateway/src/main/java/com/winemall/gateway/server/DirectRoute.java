@@ -4,19 +4,20 @@ import org.springframework.http.HttpMethod;
 import reactor.core.publisher.Mono;
 import reactor.netty.http.server.HttpServerRequest;
 
-/// A kind of request that each visitor of a crowd sends. The web server answers it without Spring's
-/// filters and routing, which cost more than such an answer does (ADR 76).
+/// A fast path for high-volume requests. Netty serves them without Spring's filters and routing,
+/// which would cost more than the response itself (ADR 76).
 ///
-/// Each [RequestFilter] has run before. The route itself authenticates the caller and applies rate
-/// limits, if it needs them. The request's body is not read.
+/// Every [RequestFilter] has already run. The route handles its own authentication and rate
+/// limiting, and the request body is not read. Implementations run on the event loops, so they must
+/// be thread-safe and must not block.
 public interface DirectRoute {
 
-    /// The tag `uri` of its requests in the metrics.
+    /// The value of the `uri` metric tag.
     String name();
 
     /// This is called for each request to the gateway, so it has to be cheap.
     ///
-    /// @param path as the client has written it, without the query
+    /// @param path the raw request path, without the query string
     boolean matches(HttpMethod method, String path);
 
     /// A further condition for a request that matches, such as one about its headers.
@@ -24,7 +25,7 @@ public interface DirectRoute {
         return true;
     }
 
-    /// Whether a request may ask for a WebSocket here.
+    /// Whether this route accepts WebSocket upgrades.
     default boolean hasWebSocket() {
         return false;
     }

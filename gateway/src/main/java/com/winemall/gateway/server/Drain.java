@@ -12,9 +12,9 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
-/// Connection draining, as in the services. After SIGTERM requests are still served for a while,
-/// and their answers close the connection. Otherwise a client would learn of the stop only when its
-/// next request on an open connection fails.
+/// Connection draining for graceful shutdown. After SIGTERM, requests are still served for a while,
+/// and each response closes its connection. Otherwise a client's next keep-alive request would
+/// fail.
 @Component
 @Order(1)
 class Drain implements RequestFilter, SmartLifecycle {

@@ -14,8 +14,8 @@ import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Mono;
 import reactor.netty.Connection;
 
-/// Turns exceptions into problem documents. Unexpected ones are logged, and the client learns
-/// nothing about them.
+/// Maps exceptions to problem documents (RFC 9457). Unexpected ones are logged without leaking
+/// details to the client.
 @Component
 @Order(-2)
 class ErrorHandler implements ErrorWebExceptionHandler {

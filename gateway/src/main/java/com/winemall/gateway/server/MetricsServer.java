@@ -61,7 +61,7 @@ public class MetricsServer implements SmartLifecycle {
         return running != null;
     }
 
-    /// @param port 0 for any free one
+    /// @param port the port; 0 for an ephemeral one
     @ConfigurationProperties("winemall.metrics")
     record Settings(@DefaultValue("8088") int port) {}
 }

@@ -26,11 +26,11 @@ import reactor.netty.http.server.HttpServerResponse;
 import reactor.netty.http.server.WebsocketServerSpec;
 import reactor.netty.http.websocket.WebsocketInbound;
 
-/// A request and its response, as a [RequestFilter] and a [DirectRoute] see them. Unlike Spring's
-/// exchange, it parses only what is asked for.
+/// The request and response passed to a [RequestFilter] or [DirectRoute]. Unlike Spring's exchange,
+/// it parses lazily.
 public final class NettyExchange {
 
-    /// A problem document does not repeat a longer path, so that a refusal stays short.
+    /// Longer paths are not echoed in problem documents, which keeps error responses small.
     private static final int ECHOED_PATH_MAX = 2_000;
 
     private final HttpServerRequest request;
@@ -79,7 +79,7 @@ public final class NettyExchange {
         return HttpMethod.valueOf(request.method().name());
     }
 
-    /// Returns the path as the client has written it.
+    /// Returns the raw request path.
     public String path() {
         return path;
     }
@@ -99,7 +99,7 @@ public final class NettyExchange {
         return directRoute;
     }
 
-    /// Returns the query as the client has written it, or an empty string.
+    /// Returns the raw query string, which may be empty.
     public String query() {
         int start = request.uri().indexOf('?');
         return start < 0 ? "" : request.uri().substring(start + 1);
@@ -141,8 +141,8 @@ public final class NettyExchange {
     /// Adds an action that runs just before the response begins, whichever route writes it. If the
     /// action throws [QuotaExceeded], the request is refused instead.
     ///
-    /// @param action is given the bytes of the body that the gateway keeps in memory until the
-    ///   client has read them; zero for the response of a service, which is streamed
+    /// @param action the callback, which receives the number of body bytes buffered until the
+    ///   client reads them; zero for a streamed service response
     public void beforeResponse(LongConsumer action) {
         var earlier = beforeResponse;
         beforeResponse = earlier.andThen(action);
@@ -150,7 +150,7 @@ public final class NettyExchange {
 
     /// Sends the headers and the body in one write.
     ///
-    /// @param body is not changed, so many responses can share it
+    /// @param body the response body, which is never modified and can be shared
     public Mono<Void> send(int status, byte[] body) {
         return Mono.defer(() -> {
             beforeResponse.accept(body.length);
@@ -173,8 +173,8 @@ public final class NettyExchange {
                 .apply(request, response);
     }
 
-    /// Spring parses the host and the target anew. If it finds another path, the filters have
-    /// judged another request than the one that would be routed.
+    /// Spring parses the host and target again. A different path would bypass the filters, which
+    /// checked the original one.
     private Mono<Void> handTo(
             HttpHandler spring, ServerHttpRequest parsed, ServerHttpResponse out) {
         if (!path.equals(parsed.getURI().getRawPath())) {

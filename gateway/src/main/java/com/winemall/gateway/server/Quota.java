@@ -13,12 +13,14 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import reactor.util.context.ContextView;
 
-/// Something of which all visitors together can hold only so much at a time, such as places in a
-/// queue or bytes of memory. `docs/security.md` lists all quotas.
+/// A bulkhead with per-client limits for a finite resource, such as queue slots or bytes of memory.
+/// Amounts are in the resource's own unit. `docs/security.md` lists all quotas.
 ///
-/// Each address has a share of the total, and each caller has a smaller one. A caller is one
-/// member, or all visitors at one address who are not logged in. A mobile carrier puts many people
-/// behind one address, so one caller must not be able to use up the share of its address either.
+/// Each IP address has a share of the total, and each caller has a smaller one, because
+/// carrier-grade NAT puts many people behind one address. A caller is one member, or all anonymous
+/// visitors at one address.
+///
+/// Thread-safe. It fails fast instead of waiting for capacity.
 public final class Quota {
 
     private final long total;
@@ -49,9 +51,9 @@ public final class Quota {
                 .register(meters);
     }
 
-    /// Takes an amount until the lease is closed.
+    /// Acquires an amount until the lease is closed.
     ///
-    /// @throws QuotaExceeded if the total or one of the client's shares has less left
+    /// @throws QuotaExceeded if it would exceed the total, per-address or per-caller limit
     public Lease take(Client client, long amount) {
         var address = client.network();
         var caller = Objects.requireNonNullElse(client.customer(), address);
@@ -79,13 +81,15 @@ public final class Quota {
         return Mono.using(() -> take(client, 1), _ -> work.get(), Lease::close);
     }
 
-    /// Takes one unit for the client whose request is being served in this context. The gateway's
-    /// own work belongs to no request, and takes nothing.
+    /// Acquires one unit for the client in the Reactor context. Background work has no client and
+    /// is exempt.
+    ///
+    /// @throws QuotaExceeded if no unit is left for that client
     public Lease takeIn(ContextView context) {
         return context.hasKey(Client.class) ? take(context.get(Client.class), 1) : () -> {};
     }
 
-    /// How much all clients hold now.
+    /// Returns the total amount currently leased.
     public long used() {
         return used.get();
     }
@@ -115,10 +119,10 @@ public final class Quota {
         }
     }
 
-    /// What a client holds of a quota.
+    /// An acquired amount of a quota.
     public interface Lease {
 
-        /// Gives it back. Further calls have no effect.
+        /// Releases the amount. Idempotent.
         void close();
     }
 }

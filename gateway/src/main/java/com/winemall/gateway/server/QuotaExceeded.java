@@ -1,7 +1,6 @@
 package com.winemall.gateway.server;
 
-/// A [Quota] has too little left for a client. The exception has no stack trace, so that a refusal
-/// is cheap.
+/// Thrown when a [Quota] is exhausted. It has no stack trace, which keeps rejections cheap.
 public final class QuotaExceeded extends RuntimeException {
 
     private final boolean isOwnShare;
@@ -11,8 +10,7 @@ public final class QuotaExceeded extends RuntimeException {
         this.isOwnShare = isOwnShare;
     }
 
-    /// Returns true if the client has used up its own share, which is answered with 429. Otherwise
-    /// all clients together have used up the total, which is answered with 503.
+    /// Returns true if the client's own share is exhausted (429), and false if the total is (503).
     public boolean isOwnShare() {
         return isOwnShare;
     }

@@ -12,7 +12,7 @@ public class Quotas {
     private final boolean hasShares;
     private final MeterRegistry meters;
 
-    /// @param shares false lets one client take all of a quota, which load tests need
+    /// @param shares whether per-client limits apply; load tests turn them off
     @ConfigurationProperties("winemall.budgets")
     public record Settings(@DefaultValue("true") boolean shares) {}
 
@@ -28,7 +28,7 @@ public class Quotas {
                 : new Quota(name, total, total, total, meters);
     }
 
-    /// Creates a quota for something that is taken before the gateway knows who is logged in.
+    /// Creates a quota for a resource that is acquired before authentication.
     public Quota create(String name, long total, long perAddress) {
         return create(name, total, perAddress, perAddress);
     }

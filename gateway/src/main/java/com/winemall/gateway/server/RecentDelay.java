@@ -4,13 +4,15 @@ import java.time.Duration;
 
 /// The latest sample of a delay. It expires, so a service that is idle or down does not count as
 /// overloaded.
+///
+/// Thread-safe.
 public final class RecentDelay {
 
     private static final long LIFETIME_NANOS = Duration.ofSeconds(2).toNanos();
 
     private volatile Sample latest = new Sample(0, 0);
 
-    /// @param startNanos from [System#nanoTime]
+    /// @param startNanos the start time, from [System#nanoTime]
     public void recordSince(long startNanos) {
         latest = new Sample(startNanos, System.nanoTime());
     }

@@ -11,9 +11,8 @@ import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Logs the requests that the gateway itself refuses for their credentials, their origin or their
-/// rate. A refusal costs a visitor nothing, so each minute has only so many lines, and an address
-/// gets a share of them.
+/// Logs requests rejected by authentication, origin checks or rate limits. To prevent log flooding,
+/// lines are capped per minute, in total and per IP address.
 final class RefusalLog {
 
     static final int LINES_PER_MINUTE = 300;
@@ -30,7 +29,7 @@ final class RefusalLog {
                     GatewayProblem.FORBIDDEN,
                     GatewayProblem.TOO_MANY_REQUESTS);
 
-    /// The rest of a path may contain an e-mail address or a coupon's code.
+    /// The rest of a path may contain an email address or a coupon code.
     private static final Pattern AREA = Pattern.compile("(/api)?/[a-z-]{1,30}(?=/|$)");
 
     private final InstantSource clock;

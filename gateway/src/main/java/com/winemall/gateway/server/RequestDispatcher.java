@@ -18,8 +18,8 @@ import reactor.netty.http.server.HttpServerRequest;
 import reactor.netty.http.server.HttpServerResponse;
 import reactor.netty.http.server.HttpServerRoutes;
 
-/// The way of each request into the gateway, except those for assets. It applies each
-/// [RequestFilter], and then hands the request to its [DirectRoute], or else to Spring (ADR 76).
+/// The front controller for all requests except assets. It runs the [RequestFilter] chain, then
+/// dispatches to a [DirectRoute] or to Spring (ADR 76).
 @Component
 class RequestDispatcher implements NettyRouteProvider {
 
@@ -73,8 +73,8 @@ class RequestDispatcher implements NettyRouteProvider {
         return null;
     }
 
-    /// A request that its direct route passes on begins anew, because the filters are stricter with
-    /// a request that costs a call of its own to a service.
+    /// A request that falls through its direct route is filtered again, because proxied requests
+    /// have stricter limits.
     private Mono<Void> dispatch(
             HttpServerRequest request, HttpServerResponse response, @Nullable DirectRoute route) {
         long start = System.nanoTime();
@@ -100,7 +100,7 @@ class RequestDispatcher implements NettyRouteProvider {
         return route == null ? exchange.handTo(spring.get()) : route.answer(exchange);
     }
 
-    /// Spring responds to its own failures, so one that it reports can no longer be answered.
+    /// Spring handles its own errors, so it is too late to respond to one that it propagates.
     private static Mono<Void> fail(NettyExchange exchange, Throwable failure) {
         if (exchange.hasResponded()
                 || exchange.isWithSpring()

@@ -13,7 +13,7 @@ public record RequestTrace(Span span, long startNanos) {
         return exchange.getRequiredAttribute(ATTRIBUTE);
     }
 
-    /// The trace id, under which the request is found in all logs.
+    /// The trace ID, which correlates the request across all logs.
     public String id() {
         return span.context().traceId();
     }

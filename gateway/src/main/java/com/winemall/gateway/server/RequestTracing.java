@@ -34,7 +34,7 @@ import reactor.core.publisher.Mono;
 @Order(Ordered.HIGHEST_PRECEDENCE)
 public class RequestTracing implements WebFilter, WebHttpHandlerBuilderCustomizer {
 
-    /// The response header with the id under which a request is found in the logs.
+    /// The response header that carries the correlation ID.
     public static final String HEADER = "X-Request-Id";
 
     /// The tag `uri` of a request that has reached no route.
@@ -115,8 +115,7 @@ public class RequestTracing implements WebFilter, WebHttpHandlerBuilderCustomize
                 .register(meters);
     }
 
-    /// Unknown methods share one tag. Clients can send any method, and each would otherwise become
-    /// a time series.
+    /// Unknown methods share one tag, so that clients cannot inflate metric cardinality.
     private static String method(HttpMethod method) {
         return METHODS.contains(method) ? method.name() : OTHER;
     }

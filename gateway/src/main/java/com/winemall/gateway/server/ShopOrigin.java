@@ -9,9 +9,9 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.stereotype.Component;
 import reactor.netty.http.server.ConnectionInfo;
 
-/// Gives requests for the shop's host the scheme and port of `winemall.shop.url`. A proxy ends TLS
-/// and may drop the port from `Host`, but origin checks, cookies and the return from a payment need
-/// both. Requests for another host or port, such as a forwarded port, stay as they are.
+/// Applies the scheme and port of `winemall.shop.url` to requests for the shop's host. A proxy
+/// terminates TLS and may drop the port from `Host`, but origin checks, cookies and payment return
+/// URLs need both. Requests for another host or port, such as a forwarded port, are unchanged.
 @Component
 class ShopOrigin {
 

@@ -16,9 +16,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.stereotype.Component;
 import reactor.netty.http.server.ConnectionInfo;
 
-/// Takes a client's address and scheme from `X-Forwarded-For` and `X-Forwarded-Proto`, but only
-/// from our own proxies. The framework's handler believes the first address in the list, which the
-/// client can make up; this one takes the last that is not a proxy's.
+/// Reads the client IP and scheme from `X-Forwarded-For` and `X-Forwarded-Proto`, but only from
+/// trusted proxies. The framework's handler uses the first address, which the client can spoof.
+/// This one uses the last address that is not a trusted proxy.
 @Component
 public class TrustedProxies {
 
@@ -29,7 +29,8 @@ public class TrustedProxies {
     private final List<IpSubnetFilterRule> networks;
     private final AtomicBoolean warned = new AtomicBoolean();
 
-    /// @param trustedProxies whose `X-Forwarded-For` is believed, as networks like `10.0.0.0/8`
+    /// @param trustedProxies the networks whose `X-Forwarded-For` is trusted, in CIDR notation such
+    ///   as `10.0.0.0/8`
     @ConfigurationProperties("winemall.limits")
     record Settings(@DefaultValue List<String> trustedProxies) {}
 

@@ -1,5 +1,5 @@
-/// What the gateway's jobs have in common: the web server, the way of a request through it, quotas,
-/// problem documents (RFC 9457) and traces. Start reading at [RequestDispatcher].
+/// Shared gateway infrastructure: the web server, the request pipeline, quotas, problem documents
+/// (RFC 9457) and tracing. Start with [RequestDispatcher].
 @ApplicationModule(allowedDependencies = {})
 @NullMarked
 package com.winemall.gateway.server;

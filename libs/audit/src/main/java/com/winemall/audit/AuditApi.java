@@ -13,7 +13,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.service.annotation.GetExchange;
 
-/// A service's part of the shop's audit, on its own port: the gateway has no route to it.
+/// The internal per-service API of the consistency audit. The gateway does not route to it.
 @ReadTimeout(seconds = 45)
 public interface AuditApi {
 
@@ -21,21 +21,21 @@ public interface AuditApi {
 
     /// Runs the service's [Invariant]s and [Comparison]s.
     ///
-    /// @param since checks only what has changed since then; without it, everything is checked
-    /// @param suspects are checked even if they have not changed
+    /// @param since the start time of an incremental audit; absent for a full audit
+    /// @param suspects the IDs to check even if they have not changed
     @GetExchange("/audit/checks")
     List<Check> checks(
             @RequestParam(required = false) @Nullable Instant since,
             @RequestParam(required = false) @Nullable IdList suspects);
 
-    /// Returns the ids of the service's [AuditChanges].
+    /// Returns the IDs of the service's [AuditChanges].
     @GetExchange("/audit/changes")
     Set<UUID> changes(@RequestParam Instant since);
 
     /// Returns a page of the [AuditFacts] or [ComputedFacts] with this name.
     ///
-    /// @param ids returns only the facts about these; without any, all facts are returned
-    /// @param after the last id of the page before
+    /// @param ids the IDs to filter by; none for all facts
+    /// @param after the pagination cursor: the last ID of the previous page
     @GetExchange("/audit/{name}")
     List<Map<String, @Nullable Object>> facts(
             @PathVariable String name,

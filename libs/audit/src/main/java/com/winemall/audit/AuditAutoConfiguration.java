@@ -4,7 +4,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.context.annotation.Import;
 
 /// Serves a service's [Invariant], [Comparison] and [AuditFacts] beans to administrators and to the
-/// audit of the whole shop, and its [Repair] beans to administrators.
+/// shop-wide audit, and its [Repair] beans to administrators.
 @AutoConfiguration
 @Import({AuditController.class, AuditQueries.class, RepairController.class, Repairs.class})
 public class AuditAutoConfiguration {}

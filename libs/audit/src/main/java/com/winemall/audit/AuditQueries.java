@@ -4,11 +4,12 @@ import java.util.function.Function;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.support.TransactionOperations;
 
-/// Runs the audit's queries so that PostgreSQL plans each of them for the values of its parameters.
+/// Runs audit queries with custom plans, so that PostgreSQL plans each one for its parameter
+/// values.
 ///
 /// The same query reads all rows or a few, depending on these values (ADR 71). After some
-/// executions of a prepared statement, PostgreSQL may otherwise keep one plan for all values, which
-/// reads the whole table.
+/// executions of a prepared statement, PostgreSQL may otherwise switch to a generic plan, which
+/// scans the whole table.
 public class AuditQueries {
 
     private final JdbcClient jdbc;

@@ -23,11 +23,11 @@ import com.winemall.settings.Messages;
 import java.time.Duration;
 import java.util.Set;
 
-/// All rules of the audit. Each says what its violations are about, whether they put an order on
-/// hold, its grace period in seconds, and its repairs (ADR 69).
+/// The rules of the consistency audit. Each says what its violations are about, whether they put an
+/// order on hold, its grace period in seconds, and its repairs (ADR 69).
 ///
-/// The name of a constant is the rule's id in findings, metrics and the HTTP API. Its sentence is
-/// in `messages/audit-rules.properties`, and is only ever shown.
+/// The name of a constant is the rule's ID in findings, metrics and the HTTP API. Its description
+/// is in `messages/audit-rules.properties`, and is for display only.
 public enum AuditRule {
     // The stock, checked by product-service.
     ON_HAND_MATCHES_LEDGER(WINE, NO_HOLD, 0),
@@ -59,7 +59,7 @@ public enum AuditRule {
     PAYING_ORDER_HAS_PAYMENT(ORDER, HOLD, 0, SETTLE_ORDER),
     PAYMENT_MATCHES_PROVIDER(ORDER, HOLD, 10, SETTLE_ORDER),
 
-    // Invoices, checked by order-service. A fault in them never holds an order.
+    // Invoices, checked by order-service. An error in them never holds an order.
     INVOICES_MATCH_BOOKINGS(ORDER, NO_HOLD, 0),
     INVOICE_NUMBERS_HAVE_NO_GAP(ORDER, NO_HOLD, 0),
 
@@ -87,7 +87,7 @@ public enum AuditRule {
     CAMPAIGN_MATCHES_REDIS(CAMPAIGN, NO_HOLD, 0, REBUILD_POOL),
     CLAIM_HAS_COUPON(CAMPAIGN, NO_HOLD, 0),
 
-    // Mails, checked by notification-service.
+    // Emails, checked by notification-service.
     MAIL_IS_SENT_ONCE(MAIL, NO_HOLD, 0),
     MAIL_LEASE_ENDS(MAIL, NO_HOLD, 10),
     KNOWN_ADDRESS_IS_USED(MAIL, NO_HOLD, 10),
@@ -118,7 +118,7 @@ public enum AuditRule {
     SHARE_HAS_OFFER(SALE, NO_HOLD, 10, RESYNC),
     LARGE_ORDER_MAKES_VIP(ORDER, NO_HOLD, 10, RESYNC),
     PACK_SIZE_IS_COPIED(WINE, NO_HOLD, 10, RESYNC),
-    /// An order that has lost the record of its shipment would be sent a second time.
+    /// An order that has lost the record of its shipment would be shipped a second time.
     SHIPMENT_IS_COPIED(ORDER, HOLD, 10, RESYNC),
 
     // Reported only while they are broken, in the place of a service's own rules.
@@ -128,8 +128,9 @@ public enum AuditRule {
     COUPON_SERVICE_ANSWERS(SERVICE, NO_HOLD, 0),
     NOTIFICATION_SERVICE_ANSWERS(SERVICE, NO_HOLD, 0),
 
-    /// Stands for each rule that was removed, but that the services of version 1.0.0 still report.
-    /// order-orchestrator drops these checks. A constraint refuses the rows that they look for.
+    /// A placeholder for each rule that was removed, but that the services of version 1.0.0 still
+    /// report. order-orchestrator drops these checks. A constraint refuses the rows that they look
+    /// for.
     @JsonAlias({
         "HELD_WITHIN_ON_HAND",
         "COUPON_HAS_ONE_ORDER",
@@ -162,7 +163,7 @@ public enum AuditRule {
         return subjectKind;
     }
 
-    /// Whether an open finding keeps its order from being sent and refunded.
+    /// Whether an open finding keeps its order from being shipped and refunded.
     public boolean holdsOrder() {
         return consequence == HOLD;
     }

@@ -6,11 +6,12 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The result of checking one rule.
+/// The result of checking one audit rule.
 ///
-/// @param ruleId is described to clients as any string, because later versions add rules
-/// @param detail the first violations, or why the check could not run; empty if it holds
-/// @param offenders absent if the check holds or could not run
+/// @param ruleId the rule ID; not an enum, because later versions add rules
+/// @param holds whether the check passed
+/// @param detail the first violations, or why the check could not run; empty if it passed
+/// @param offenders the violations; absent if the check passed or could not run
 public record Check(
         @Schema(implementation = String.class) AuditRule ruleId,
         boolean holds,
@@ -20,13 +21,13 @@ public record Check(
     static final int OFFENDERS_NAMED_MAX = 1_000;
     private static final int OFFENDERS_SHOWN_MAX = 100;
 
-    /// @param violations all that there are; the rule holds if there are none
+    /// @param violations all violations; the rule holds if there are none
     public static Check of(AuditRule rule, List<Violation> violations) {
         return of(rule, violations, violations.size());
     }
 
-    /// @param first the violations that are named
-    /// @param total the number of all violations
+    /// @param first the violations to list
+    /// @param total the total number of violations
     public static Check of(AuditRule rule, List<Violation> first, long total) {
         var shown = first.stream().limit(OFFENDERS_SHOWN_MAX).map(Violation::detail).toList();
         long more = total - shown.size();
@@ -42,22 +43,27 @@ public record Check(
         return new Check(rule, false, reason, null);
     }
 
+    /// The rule's title in English.
     @JsonProperty
     @Schema(requiredMode = Schema.RequiredMode.REQUIRED)
     public String name() {
         return title().en();
     }
 
+    /// The rule's title in each language. The wording may change between versions.
     @JsonProperty
     @Schema(requiredMode = Schema.RequiredMode.REQUIRED)
     public LocalizedText title() {
         return ruleId.title();
     }
 
-    /// @param violations the first ones
-    /// @param total the number of all violations
+    /// The violations of an audit rule.
+    ///
+    /// @param violations the first violations found
+    /// @param total the total number of violations
     public record Offenders(List<Violation> violations, long total) {
 
+        /// The details of the first violations, as text.
         @JsonProperty
         @Schema(requiredMode = Schema.RequiredMode.REQUIRED)
         public List<String> named() {

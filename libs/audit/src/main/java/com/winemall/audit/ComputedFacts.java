@@ -11,7 +11,7 @@ public interface ComputedFacts {
     /// The rows are served under `/audit/{name}`.
     String name();
 
-    /// @param parameters `all`, `ids`, `after`, `limit` and `now`, which mean the same as in the
-    ///   query of [AuditFacts]
+    /// @param parameters the values of `all`, `ids`, `after`, `limit` and `now`, which mean the
+    ///   same as in the query of [AuditFacts]
     List<Map<String, @Nullable Object>> page(Map<String, Object> parameters);
 }

@@ -8,6 +8,6 @@ import org.jspecify.annotations.Nullable;
 @FunctionalInterface
 public interface ComputedInvariant {
 
-    /// @param ids what has changed or is suspected ([AuditChanges]); null to check everything
+    /// @param ids the changed or suspect IDs ([AuditChanges]); null to check everything
     Check check(@Nullable Set<UUID> ids);
 }

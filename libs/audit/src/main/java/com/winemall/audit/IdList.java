@@ -7,8 +7,9 @@ import java.util.Set;
 import java.util.UUID;
 import org.springframework.util.StringUtils;
 
-/// Ids as one query parameter, separated by commas. A client would send a collection as repeated
-/// parameters, and its metrics would get another `uri` label for each size of the collection.
+/// A list of IDs as one comma-separated query parameter. A client would send a collection as
+/// repeated parameters, and its metrics would get another `uri` label for each size of the
+/// collection.
 public final class IdList {
 
     private final Set<UUID> ids;

@@ -7,7 +7,7 @@ package com.winemall.audit;
 ///
 /// @param violations a query that returns one row for each [Violation], with its subject and its
 ///   detail. It must ignore what is still being processed, and gets the rule's grace period as
-///   `:grace::interval`. A query that would read more as the years pass restricts itself with
+///   `:grace::interval`. A query that would grow with the shop's history restricts itself with
 ///   `(:all or id = any(:ids::uuid[]))` to what has changed ([AuditChanges]). It has to find a
 ///   violation whenever `:ids` has its subject, because the finding is resolved otherwise
 public record Invariant(AuditRule rule, String violations) {}

@@ -12,30 +12,34 @@ public interface Repair {
 
     RepairKind kind();
 
-    /// Works out what can be done about the finding now, and changes nothing. It is called for the
+    /// Plans the possible repairs for a finding, without side effects. It is called for the
     /// preview, and again just before a plan is run.
     ///
     /// @return empty if there is nothing left to correct
     List<Plan> plans(Request request);
 
-    /// @param operator the name and id of the member of staff, for logs
-    /// @param authorization the operator's `Authorization` header, for calls to other services
+    /// @param operator the name and ID of the staff member, for logs
+    /// @param authorization the operator's `Authorization` header, for requests to other services
     record Request(AuditRule rule, UUID subject, String operator, String authorization) {
 
-        /// Leaves out the access token.
+        /// Redacts the access token.
         @Override
         public String toString() {
             return rule + ": " + subject;
         }
     }
 
-    /// @param name identifies the repair for clients, such as `END_ORDER`
-    /// @param steps what will happen. The plan is run only if they are the same as in the preview,
-    ///   so they must not contain the present time
-    /// @param action is called outside any transaction, and may be called again after a failure
+    /// @param name the repair's identifier for clients, such as `END_ORDER`
+    /// @param steps the steps to perform. The plan is run only if they are the same as in the
+    ///   preview, so they must not contain the current time
+    /// @param action the action, which runs outside any transaction and must be idempotent because
+    ///   it may be retried
     record Plan(String name, LocalizedText title, List<Step> steps, Runnable action) {}
 
-    /// @param amount the money that the step is about, in minor units
+    /// One step of a repair.
+    ///
+    /// @param text the step description
+    /// @param amount the amount involved, in minor units of the shop's currency
     @Schema(name = "RepairStep")
     record Step(LocalizedText text, @Nullable Long amount) {
 

@@ -9,14 +9,14 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.service.annotation.PostExchange;
 
-/// A service's repairs, on its own port. order-orchestrator calls it with the operator's token.
+/// The internal per-service repair API. order-orchestrator calls it with the operator's token.
 @ReadTimeout(seconds = 20)
 public interface RepairApi {
 
     @PostExchange("/repairs/previews")
     List<Repairs.Preview> preview(@Valid @RequestBody NamedFinding finding);
 
-    /// Runs the plan that a preview has shown. Answers 409 if there is no such plan any more.
+    /// Runs the plan that a preview has shown. Responds with 409 if there is no such plan any more.
     @PostExchange("/repairs/runs/{name}/{version}")
     void run(
             @PathVariable String name,

@@ -8,10 +8,10 @@ public enum RepairKind {
     /// Publishes the outcome of a saga again.
     PUBLISH_OUTCOME,
 
-    /// Gives a read model what a lost event should have brought it.
+    /// Resynchronises a read model that missed an event.
     RESYNC,
 
-    /// Gives Redis the counts that PostgreSQL has of a release or a campaign.
+    /// Rebuilds the Redis counts of a release or campaign from PostgreSQL.
     REBUILD_POOL,
 
     /// Asks product-service for the units of a sale again.

@@ -31,7 +31,7 @@ public class Repairs {
 
     /// Runs the plan that a preview has shown.
     ///
-    /// @param version of that preview
+    /// @param version the version of that preview
     /// @return false if there is no such plan any more; nothing has changed then
     public boolean run(Repair.Request request, String name, String version) {
         var plan =
@@ -45,11 +45,11 @@ public class Repairs {
         log.atWarn()
                 .addKeyValue("repair", name)
                 .addKeyValue("subject", request.subject())
-                .log("repair carried out");
+                .log("repair executed");
         return true;
     }
 
-    /// The answer if [#run] has returned false.
+    /// Returns the problem to respond with if [#run] returned false.
     public static ProblemException outdated() {
         return new ProblemException(
                 REPAIR_OUTDATED, "The data has changed since the preview. Look at a new preview");
@@ -66,7 +66,7 @@ public class Repairs {
         return HexFormat.of().formatHex(Sha256.of(steps.toString()), 0, 8);
     }
 
-    /// @param version changes with the steps
+    /// @param version the plan version, which changes with the steps
     public record Preview(
             String name, LocalizedText title, List<Repair.Step> steps, String version) {
 

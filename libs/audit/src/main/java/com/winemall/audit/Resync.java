@@ -6,17 +6,20 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 
-/// A service's part in resyncing a read model that has missed an event. The audit of the whole shop
-/// finds the [Gap] and previews the repair (ADR 70). A bean of this type is served under
+/// A service's part in resyncing a read model that has missed an event. The shop-wide audit finds
+/// the [Gap] and previews the repair (ADR 70). A bean of this type is served under
 /// `/repairs/copies/{name}`.
 ///
-/// @param action is called outside any transaction, and may be called again for the same gap
+/// @param action the action, which runs outside any transaction and must be idempotent because it
+///   may be retried
 public record Resync(String name, Consumer<Gap> action) {
 
-    /// @param id of the order, member, wine or sale
+    /// @param id the ID of the order, member, wine or sale
     /// @param missing the `items` of one service's [AuditFacts] that those of the other one lack
-    /// @param sourceVersion of the service that has the items; 0 if its facts have no version
-    /// @param readModelVersion of the service that lacks them; 0 if its facts have no version
+    /// @param sourceVersion the version in the service that has the items; 0 if its facts are
+    ///   unversioned
+    /// @param readModelVersion the version in the service that lacks them; 0 if its facts are
+    ///   unversioned
     public record Gap(
             @NotNull UUID id,
             @NotNull Set<String> missing,

@@ -1,6 +1,6 @@
 package com.winemall.audit;
 
-/// What the subject of a [Violation] is the id of.
+/// The kind of entity that a [Violation]'s subject ID refers to.
 public enum SubjectKind {
     ORDER,
     WINE,

@@ -2,8 +2,8 @@ package com.winemall.audit;
 
 import java.util.UUID;
 
-/// One case in which an [AuditRule] does not hold.
+/// One violation of an audit rule.
 ///
-/// @param subject the id of what it is about, which is of the rule's [SubjectKind]
+/// @param subject the ID of the affected resource, whose type depends on the rule
 /// @param detail the values that were compared, for operators
 public record Violation(UUID subject, String detail) {}

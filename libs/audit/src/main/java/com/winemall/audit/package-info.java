@@ -1,5 +1,5 @@
-/// The rules of the audit, and each service's part in checking them and in repairs. Start reading
-/// at [AuditRule]. order-orchestrator audits the whole shop and keeps the findings.
+/// The consistency audit's rules, and each service's checks and repairs. Start reading at
+/// [AuditRule]. order-orchestrator audits the whole shop and keeps the findings.
 @NullMarked
 package com.winemall.audit;
 

@@ -22,7 +22,7 @@ public record Bottles(int count) {
         return count > limit.count;
     }
 
-    /// Returns how many whole units have no more than these bottles.
+    /// Converts to whole units, rounding down.
     public Units toUnits(int packSize) {
         return new Units(count / packSize);
     }

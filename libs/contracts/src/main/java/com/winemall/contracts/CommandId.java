@@ -2,7 +2,8 @@ package com.winemall.contracts;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 
-/// Identifies a command. A repeated command has the same id, and the reply contains it.
+/// Identifies a command and serves as its idempotency key. A retried command has the same ID, and
+/// the reply echoes it.
 public record CommandId(@JsonValue String value) {
 
     @Override

@@ -2,7 +2,7 @@ package com.winemall.contracts;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 
-/// The code of a coupon. Only the member who received the coupon can use it.
+/// A coupon code. Only the member who received the coupon can use it.
 public record CouponCode(@JsonValue String value) {
 
     @Override

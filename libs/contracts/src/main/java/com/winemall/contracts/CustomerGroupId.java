@@ -3,7 +3,7 @@ package com.winemall.contracts;
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.UUID;
 
-/// Identifies one of the merchant's groups of customers.
+/// Identifies a customer group.
 public record CustomerGroupId(@JsonValue UUID value) implements Id<CustomerGroupId> {
 
     @Override

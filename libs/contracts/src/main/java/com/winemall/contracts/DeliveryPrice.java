@@ -3,9 +3,9 @@ package com.winemall.contracts;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 
-/// The price of one parcel.
+/// The delivery price of one parcel.
 ///
-/// @param upTo the most bottles that it holds; absent for any number
-/// @param cost in minor units
+/// @param upTo the maximum number of bottles in the parcel; absent if unlimited
+/// @param cost the price, in minor units of the shop's currency
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record DeliveryPrice(@Nullable Integer upTo, long cost) {}

@@ -5,18 +5,17 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// What delivery costs in one zone (ADR 83). An order keeps the rate of its zone, and both the saga
+/// The delivery rate of one zone (ADR 83). An order keeps the rate of its zone, and both the saga
 /// and order-service compute with it.
 ///
-/// @param zone its name; absent if the shop has one price for all places
-/// @param prices from the smallest parcel to the largest
-/// @param freeFrom the price of the wines, in minor units and before a coupon, from which delivery
-///   is free
+/// @param zone the zone name; absent if the shop has a flat rate
+/// @param prices the prices, from the smallest parcel to the largest
+/// @param freeFrom the free delivery threshold: a subtotal in minor units, before any coupon
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record DeliveryRate(
         @Nullable String zone, List<DeliveryPrice> prices, @Nullable Long freeFrom) {
 
-    /// @throws IllegalArgumentException if a larger parcel costs less, because giving up a bottle
+    /// @throws IllegalArgumentException if a larger parcel costs less, because removing a bottle
     ///   could then raise the cost
     public DeliveryRate {
         prices = List.copyOf(prices);
@@ -33,13 +32,13 @@ public record DeliveryRate(
     }
 
     /// @param subtotal the price of the wines before a coupon, in minor units
-    /// @return in minor units
+    /// @return the delivery cost in minor units
     public long costOf(Bottles bottles, long subtotal) {
         return freeFrom != null && subtotal >= freeFrom ? 0 : listPriceOf(bottles);
     }
 
-    /// Returns the cost that applies unless delivery is free. Bottles that do not fit into the
-    /// largest parcel travel in further ones.
+    /// Returns the cost in minor units that applies unless delivery is free. Bottles that do not
+    /// fit into the largest parcel travel in further ones.
     public long listPriceOf(Bottles bottles) {
         int count = bottles.count();
         if (count == 0) {
@@ -61,7 +60,7 @@ public record DeliveryRate(
         return freeFrom != null;
     }
 
-    /// Returns the price of the smallest parcel.
+    /// Returns the price of the smallest parcel, in minor units.
     public long lowestPrice() {
         return prices.getFirst().cost();
     }

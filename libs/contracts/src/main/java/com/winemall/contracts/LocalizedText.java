@@ -12,8 +12,8 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// A text by the codes of its languages. It always has `en`, which is shown to the readers of a
-/// language that it lacks.
+/// A localised text, keyed by language code. It always contains `en`, the fallback for missing
+/// translations.
 public final class LocalizedText {
 
     private final Map<Language, String> byLanguage;
@@ -32,7 +32,7 @@ public final class LocalizedText {
 
     /// Joins a pair of fields such as `name` and `nameKo`.
     ///
-    /// @param ko if null, Korean readers get the other text
+    /// @param ko the Korean text; null to fall back to English
     public static LocalizedText of(String text, @Nullable String ko) {
         return new LocalizedText(Map.of(ENGLISH, text, KOREAN, ko == null ? text : ko));
     }
@@ -81,7 +81,7 @@ public final class LocalizedText {
         return in(KOREAN);
     }
 
-    /// @param text null removes the language
+    /// @param text the translation; null removes the language
     public LocalizedText with(Language language, @Nullable String text) {
         var texts = new HashMap<>(byLanguage);
         if (text == null) {

@@ -2,10 +2,11 @@ package com.winemall.contracts;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 
-/// A message on a topic. Its type on the wire is its [WireName], not its class name.
+/// A Kafka message payload. `docs/asyncapi.yaml` lists the message types by wire name, which is
+/// independent of the class name.
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public interface Message {
 
-    /// The Kafka key. Messages with the same key keep their order.
+    /// The Kafka partition key. Messages with the same key keep their order.
     String key();
 }

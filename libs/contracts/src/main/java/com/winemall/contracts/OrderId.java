@@ -12,7 +12,8 @@ public record OrderId(@JsonValue UUID value) implements Id<OrderId> {
 
     private static final Pattern NUMBER_AHEAD = Pattern.compile("(?=([0-9a-f]{8}))");
 
-    /// What customers and staff call the order: its last eight characters, as in `7F50 D1A6`.
+    /// Returns the order number shown to customers and staff: the last eight characters of the ID,
+    /// as in `7F50 D1A6`.
     public String number() {
         var digits =
                 HexFormat.of().withUpperCase().toHexDigits((int) value.getLeastSignificantBits());

@@ -6,9 +6,9 @@ import org.jspecify.annotations.Nullable;
 
 /// A quantity of one wine.
 ///
-/// @param unitPrice agreed with the customer, in minor units; absent for the list price
-/// @param itemId the item of an offer from whose allotment it draws; absent for the order's
-///   `saleId`
+/// @param unitPrice the unit price agreed with the customer, in minor units; absent for the list
+///   price
+/// @param itemId the offer item whose allotment supplies the line; absent for the order's `saleId`
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record OrderLine(
         ProductId productId, int quantity, @Nullable Long unitPrice, @Nullable SaleId itemId) {
@@ -21,9 +21,9 @@ public record OrderLine(
         this(productId, quantity, null);
     }
 
-    /// Returns the sale from whose allotment an order draws a wine, or null for the shelf.
+    /// Returns the sale from whose allotment an order draws a wine, or null for the catalogue.
     ///
-    /// @param saleId of the order that has these lines
+    /// @param saleId the sale ID of the order that has these lines
     public static @Nullable SaleId saleOf(
             ProductId wine, List<OrderLine> lines, @Nullable SaleId saleId) {
         for (var line : lines) {

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /// An order line with the title and price that the wine had when its stock was reserved.
 ///
-/// @param unitPrice in minor units
+/// @param unitPrice the unit price in minor units
 /// @param packSize the bottles in one unit; absent for single bottles
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record PricedLine(

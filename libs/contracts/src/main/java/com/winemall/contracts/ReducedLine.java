@@ -3,14 +3,13 @@ package com.winemall.contracts;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 
-/// What an order has left of one wine after a part was cancelled or refunded. The quantity only
-/// ever falls, and so does its sum with the units that are written off. An old message thus cannot
-/// undo a newer one.
+/// The remaining quantity of one wine after a partial cancellation or refund. Neither the quantity
+/// nor its sum with the written-off units ever increases, so a stale message cannot undo a newer
+/// one.
 ///
-/// @param quantity units that the order still has
-/// @param writtenOff units that it had to give up and that are not sold again, or not before they
-///   have come back
-/// @param packSize as in [PricedLine]
+/// @param quantity the units that the order still has
+/// @param writtenOff the removed units that are not restocked, or not until they are returned
+/// @param packSize the bottles in one unit; absent for single bottles
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ReducedLine(
         ProductId productId, int quantity, int writtenOff, @Nullable Integer packSize) {

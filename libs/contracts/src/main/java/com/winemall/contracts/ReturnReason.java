@@ -1,6 +1,6 @@
 package com.winemall.contracts;
 
-/// Why a customer gives bottles back.
+/// The customer's reason for a return.
 public enum ReturnReason {
     CHANGED_MIND,
     /// The bottle broke or leaked.

@@ -1,11 +1,12 @@
 package com.winemall.contracts;
 
-/// A change of who can reach the shop or gets its money. All administrators are told of each.
+/// A security-sensitive change to shop access or payouts. All administrators are notified.
 public enum SecurityChange {
     KEY_CREATED,
-    /// An administrator's account was recovered, which has revoked the keys that it made lately.
+    /// An administrator's account was recovered, which revoked the API keys it had recently
+    /// created.
     KEYS_REVOKED,
-    /// An administrator's account was recovered, and these keys of the shop are still valid.
+    /// An administrator's account was recovered, and these API keys are still valid.
     KEYS_KEPT,
     STAFF_INVITED,
     ROLE_CHANGED,

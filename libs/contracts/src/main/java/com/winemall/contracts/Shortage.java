@@ -5,8 +5,10 @@ import org.jspecify.annotations.Nullable;
 
 /// An order line that could not be reserved.
 ///
-/// @param title absent if the product does not exist
-/// @param available units that were for sale at that moment
+/// @param productId the product ID
+/// @param title the product title; absent if the product does not exist
+/// @param requested the number of units ordered
+/// @param available the number of units available at the time
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Shortage(
         ProductId productId, @Nullable LocalizedText title, int requested, int available) {}

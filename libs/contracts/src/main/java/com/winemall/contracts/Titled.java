@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// A part of an HTTP answer that gives a wine's title as the fields `name`, `nameKo` and so on.
+/// A part of an HTTP response that gives a wine's title as the fields `name`, `nameKo` and so on.
 /// product-service writes the titles, and the other services only pass them on.
 @JsonPropertyOrder({"productId", "name", "nameKo"})
 public interface Titled {
@@ -17,12 +17,14 @@ public interface Titled {
     @JsonIgnore
     @Nullable LocalizedText title();
 
+    /// The product title in English.
     @JsonProperty
     default @Nullable String name() {
         var title = title();
         return title == null ? null : title.en();
     }
 
+    /// The product title in Korean.
     @JsonProperty
     default @Nullable String nameKo() {
         var title = title();

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 
 /// A Kafka topic and the types of its messages.
 ///
-/// @param name name in Kafka: `<owner>.<kind>`
+/// @param name the Kafka topic name: `<owner>.<kind>`
 /// @param family the sealed interface that all its messages implement
 /// @param types the message classes by their [WireName]
 public record Topic<M extends Message>(

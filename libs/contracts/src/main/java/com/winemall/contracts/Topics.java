@@ -17,7 +17,7 @@ import com.winemall.contracts.user.LinkRequest;
 import com.winemall.contracts.user.UserEvent;
 import java.util.List;
 
-/// All topics of the mall. The first part of a name is the owner: the receiver of commands and
+/// All topics of WineMall. The first part of a name is the owner: the receiver of commands and
 /// replies, the sender of events and outcomes.
 public final class Topics {
 

@@ -10,7 +10,8 @@ import java.util.stream.Collectors;
 /// and the order's number, as in `RF17 7F50 D1A6`. Banks that know the standard refuse a mistyped
 /// one. Like their numbers, the references of two orders can be the same, though rarely.
 ///
-/// @param orderNumber in lower case and without its space, as [OrderId#numbersIn] returns it
+/// @param orderNumber the order number, in lower case and without its space, as [OrderId#numbersIn]
+///   returns it
 public record TransferReference(String orderNumber) {
 
     private static final Pattern ORDER_NUMBER = Pattern.compile("[0-9a-f]{8}");
@@ -39,7 +40,7 @@ public record TransferReference(String orderNumber) {
                 .toList();
     }
 
-    /// Returns the form for programs, such as `RF177F50D1A6`.
+    /// Returns the electronic format, such as `RF177F50D1A6`.
     public String electronic() {
         var digits =
                 (orderNumber + "rf00")
@@ -50,7 +51,7 @@ public record TransferReference(String orderNumber) {
         return String.format(Locale.ROOT, "RF%02d%S", check, orderNumber);
     }
 
-    /// Returns the form for people, such as `RF17 7F50 D1A6`.
+    /// Returns the print format, such as `RF17 7F50 D1A6`.
     public String formatted() {
         return electronic().replaceFirst("(.{4})(.{4})(.{4})", "$1 $2 $3");
     }

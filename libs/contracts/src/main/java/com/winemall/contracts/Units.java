@@ -2,8 +2,8 @@ package com.winemall.contracts;
 
 import org.jspecify.annotations.Nullable;
 
-/// A number of what is counted and sold: single bottles, or cases. Prices, stock and the limits of
-/// sales are about units. Messages and the HTTP API carry the plain number, as `quantity`.
+/// A quantity of sales units: single bottles or cases. Prices, stock and purchase limits are
+/// expressed in units. Messages and the HTTP API carry the plain number, as `quantity`.
 public record Units(int count) {
 
     /// Returns the bottles in these units.

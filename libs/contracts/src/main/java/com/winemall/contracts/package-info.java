@@ -1,4 +1,4 @@
-/// Topics, messages and ids that services exchange. The golden JSON files in the tests keep their
+/// Topics, messages and IDs that services exchange. The golden JSON files in the tests keep their
 /// format compatible.
 @NullMarked
 package com.winemall.contracts;

@@ -36,9 +36,9 @@ final class AsyncApi {
 
             - The record's value is the payload as JSON. The headers are CloudEvents attributes (binary mode); `ce_type` is the message type.
             - Messages with the same key are usually in order. Retries and redrives may deliver one late, so consumers ignore events whose `version` is not newer than the last one.
-            - A message may be delivered more than once, always with the same `ce_id`. A repeated command has the same `commandId` and gets the same reply.
+            - Delivery is at least once, so consumers must be idempotent. A duplicate has the same `ce_id`. A retried command has the same `commandId` and gets the same reply.
             - New fields may be added: consumers ignore unknown fields. Optional fields are absent, never null.
-            - Instants are in UTC, durations are like `PT5M`, amounts of money are in won.
+            - Timestamps are in UTC, durations are ISO 8601 (`PT5M`), and amounts are in minor units of the shop's currency.
             """;
 
     /// `tools/version` writes this.

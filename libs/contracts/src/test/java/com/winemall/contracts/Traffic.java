@@ -58,7 +58,7 @@ record Traffic(Topic<?> topic, String carries, List<Party> parties) {
             List.of(
                     on(
                             Topics.ORDER_EVENTS,
-                            "Events of orders.",
+                            "Order events.",
                             sends(
                                     "order-service",
                                     "Sends the events of customers, operators, carriers and the payment provider.",
@@ -81,7 +81,7 @@ record Traffic(Topic<?> topic, String carries, List<Party> parties) {
                                     ShipmentWithdrawn.class),
                             receives(
                                     "notification-service",
-                                    "Sends e-mails about payment, shipment, pick-up and withdrawals, and webhooks.",
+                                    "Sends emails about payment, shipment, pick-up and withdrawals, and webhooks.",
                                     OrderEvent.PaymentRequestRevised.class,
                                     OrderEvent.OrderUpdated.class,
                                     OrderEvent.StoreMoved.class,
@@ -111,7 +111,7 @@ record Traffic(Topic<?> topic, String carries, List<Party> parties) {
                             sends("order-service", "Sends the events.", SaleNotice.class),
                             receives(
                                     "notification-service",
-                                    "Sends e-mails about joining a waitlist, and about its end.",
+                                    "Sends emails about joining a waitlist, and about its end.",
                                     SaleNotice.class)),
                     on(
                             Topics.ORDER_INVOICES,
@@ -122,7 +122,7 @@ record Traffic(Topic<?> topic, String carries, List<Party> parties) {
                                     InvoiceIssued.class),
                             receives(
                                     "notification-service",
-                                    "Sends an e-mail with the PDF, and a webhook.",
+                                    "Sends an email with the PDF, and a webhook.",
                                     InvoiceIssued.class)),
                     on(
                             Topics.ORDER_SETTINGS,
@@ -141,7 +141,7 @@ record Traffic(Topic<?> topic, String carries, List<Party> parties) {
                                     SettingsChanged.class)),
                     on(
                             Topics.ORDER_OUTCOMES,
-                            "Decisions of the saga.",
+                            "Saga outcomes.",
                             sends("order-orchestrator", "Sends its decisions.", OrderOutcome.class),
                             receives(
                                     "order-service",
@@ -149,7 +149,7 @@ record Traffic(Topic<?> topic, String carries, List<Party> parties) {
                                     OrderOutcome.class),
                             receives(
                                     "notification-service",
-                                    "Sends e-mails about acceptance and cancellation.",
+                                    "Sends emails about acceptance and cancellation.",
                                     OrderCompleted.class,
                                     OrderCanceled.class)),
                     on(
@@ -163,7 +163,7 @@ record Traffic(Topic<?> topic, String carries, List<Party> parties) {
                                     ShortageChanged.class),
                             sends(
                                     "notification-service",
-                                    "Starts the time to pay of a ballot's winner.",
+                                    "Starts the payment window of a ballot's winner.",
                                     WinnerTold.class),
                             receives(
                                     "order-service",
@@ -171,7 +171,7 @@ record Traffic(Topic<?> topic, String carries, List<Party> parties) {
                                     OrderReply.class)),
                     on(
                             Topics.PRODUCT_COMMANDS,
-                            "Commands about stock.",
+                            "Stock commands.",
                             sends(
                                     "order-orchestrator",
                                     "Reserves, commits and releases the stock of an order.",
@@ -187,11 +187,11 @@ record Traffic(Topic<?> topic, String carries, List<Party> parties) {
                                     ProductCommand.class)),
                     on(
                             Topics.PRODUCT_EVENTS,
-                            "Events of products.",
+                            "Product events.",
                             sends("product-service", "Sends the events.", ProductEvent.class),
                             receives(
                                     "notification-service",
-                                    "Sends e-mails to subscribers, stock managers and ad managers.",
+                                    "Sends emails to subscribers, stock managers and ad managers.",
                                     ProductEvent.class),
                             receives(
                                     "order-service",
@@ -199,10 +199,10 @@ record Traffic(Topic<?> topic, String carries, List<Party> parties) {
                                     ProductEvent.PackSizeChanged.class)),
                     on(
                             Topics.PRODUCT_REPLENISHMENTS,
-                            "Requests to the supplier that failed.",
+                            "Failed supplier requests.",
                             sends(
                                     "product-service",
-                                    "Sends a failed request to the dead letters. Version 1 also sends new ones.",
+                                    "Sends a failed request to the dead-letter queue. Version 1 also sends new ones.",
                                     RequestReplenishment.class),
                             receives(
                                     "product-service",
@@ -210,7 +210,7 @@ record Traffic(Topic<?> topic, String carries, List<Party> parties) {
                                     RequestReplenishment.class)),
                     on(
                             Topics.COUPON_COMMANDS,
-                            "Commands about the coupons of orders.",
+                            "Coupon commands.",
                             sends(
                                     "order-orchestrator",
                                     "Redeems and returns the coupon of an order.",
@@ -221,11 +221,11 @@ record Traffic(Topic<?> topic, String carries, List<Party> parties) {
                                     CouponCommand.class)),
                     on(
                             Topics.COUPON_EVENTS,
-                            "Events of coupon claims.",
+                            "Coupon claim events.",
                             sends("coupon-service", "Sends the events.", CouponEvent.class),
                             receives(
                                     "notification-service",
-                                    "Sends e-mails about new coupons, and about joining a waitlist and its end.",
+                                    "Sends emails about new coupons, and about joining a waitlist and its end.",
                                     CouponEvent.class),
                             receives(
                                     "order-service",
@@ -236,20 +236,20 @@ record Traffic(Topic<?> topic, String carries, List<Party> parties) {
                             "Replies of the saga's participants.",
                             sends(
                                     "product-service",
-                                    "Replies to commands about stock.",
+                                    "Replies to stock commands.",
                                     StockReply.class),
                             sends(
                                     "coupon-service",
-                                    "Replies to commands about coupons.",
+                                    "Replies to coupon commands.",
                                     CouponReply.class),
                             receives("order-orchestrator", "Continues the saga.", SagaReply.class)),
                     on(
                             Topics.USER_EVENTS,
-                            "Events of members.",
+                            "Member events.",
                             sends("user-service", "Sends the events.", UserEvent.class),
                             receives(
                                     "notification-service",
-                                    "Stores the address, language, groups and consent for e-mails.",
+                                    "Stores the address, language, groups and consent for emails.",
                                     CustomerRegistered.class,
                                     CustomerChanged.class,
                                     CustomerLeft.class),
@@ -264,11 +264,11 @@ record Traffic(Topic<?> topic, String carries, List<Party> parties) {
                                     CustomerLeft.class)),
                     on(
                             Topics.USER_LINKS,
-                            "Requests for mails with a secret link.",
+                            "Requests for emails with a secret link.",
                             sends("user-service", "Sends the requests.", LinkRequest.class),
                             receives(
                                     "notification-service",
-                                    "Sends the mails.",
+                                    "Sends the emails.",
                                     LinkRequest.class)));
 
     List<Party> parties(Action action) {

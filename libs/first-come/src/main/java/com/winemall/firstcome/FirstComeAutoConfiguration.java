@@ -79,7 +79,7 @@ public class FirstComeAutoConfiguration {
         return FirstComeLimits.DEFAULT;
     }
 
-    /// Pools open and close by the clock of Redis. In cluster mode, any one node answers.
+    /// Pools open and close by the Redis clock. In cluster mode, any node may respond.
     @Bean
     ServerClock redisClock(Redis redis) {
         return new ServerClock(

@@ -6,8 +6,8 @@ import org.springframework.boot.autoconfigure.AutoConfigurationMetadata;
 import org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration;
 
 /// Keeps only the part of Spring Boot's support for Redis that builds the client. Its health check
-/// would test another connection than the one in use, and its observation of each command costs
-/// processor time.
+/// would test another connection than the one in use, and its observation of each command costs CPU
+/// time.
 final class ClientOnlyFilter implements AutoConfigurationImportFilter {
 
     private static final Class<?> CLIENT = DataRedisAutoConfiguration.class;

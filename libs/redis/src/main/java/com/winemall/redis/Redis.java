@@ -29,13 +29,15 @@ import org.springframework.data.redis.core.script.RedisScript;
 
 /// Sends commands to the primary of Redis, and follows it after a failover.
 ///
-/// A thread probes the connection and replaces it if the probe fails. This one rule covers a
-/// primary that has crashed, is silent or has become a replica, whether Redis runs alone, with
+/// A watchdog thread probes the connection and replaces it if the probe fails. This one rule covers
+/// a primary that has crashed, is silent or has become a replica, whether Redis runs alone, with
 /// Sentinel or in cluster mode.
 ///
 /// A probe that times out may only mean that Redis or this process is slow. Commands therefore keep
 /// waiting, and the connection stays in use until another one works or it has been silent for
-/// [#COMMAND_TIMEOUT]. Without a connection, commands fail at once.
+/// [#COMMAND_TIMEOUT]. Without a connection, commands fail fast.
+///
+/// This class is thread-safe.
 public class Redis implements SmartLifecycle {
 
     private static final Logger log = LoggerFactory.getLogger(Redis.class);
@@ -46,8 +48,7 @@ public class Redis implements SmartLifecycle {
 
     private static final Duration PROBE_INTERVAL = Duration.ofMillis(500);
 
-    /// A primary that does not know of its successor passes the probe, so a working connection is
-    /// replaced, too.
+    /// A stale primary (split brain) passes the probe, so a working connection is replaced, too.
     private static final Duration LIFETIME = Duration.ofSeconds(10);
 
     private static final Duration FIRST_ATTEMPT_TIMEOUT = Duration.ofSeconds(5);
@@ -80,10 +81,10 @@ public class Redis implements SmartLifecycle {
         return isUp;
     }
 
-    /// Sends a command and waits for its reply.
+    /// Sends a command and blocks until its reply arrives.
     ///
     /// @throws RedisConnectionFailureException if Redis is unavailable; the command may have run
-    /// @throws RedisSystemException if the command is wrong
+    /// @throws RedisSystemException if the command is invalid
     public <T> T call(Command<T> command) {
         try {
             awaitFirstAttempt();
@@ -98,10 +99,10 @@ public class Redis implements SmartLifecycle {
         }
     }
 
-    /// Like [#call], for a script that returns a list. Its text is sent only to a server that does
-    /// not know it yet.
+    /// Like [#call], for a script that returns a list. The script body is sent only if the server
+    /// has not cached it.
     ///
-    /// @param keys all with the same hash tag
+    /// @param keys the script's keys, all with the same hash tag
     public List<Object> run(RedisScript<?> script, List<String> keys, String... arguments) {
         var names = keys.toArray(String[]::new);
         try {
@@ -133,7 +134,7 @@ public class Redis implements SmartLifecycle {
         return connection;
     }
 
-    /// The start does not wait for Redis, so the first commands may come before the connection.
+    /// Startup does not wait for Redis, so the first commands may come before the connection.
     private void awaitFirstAttempt() {
         try {
             if (!firstAttempt.await(FIRST_ATTEMPT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
@@ -163,7 +164,7 @@ public class Redis implements SmartLifecycle {
 
     /// A working or slow connection is given up only for another working one, because the sentinels
     /// may be down while the primary is not. A failed connection is replaced even by one that fails
-    /// its probe, because the other shards of a cluster may still answer.
+    /// its probe, because the other shards of a cluster may still respond.
     private void reconnect(boolean oldOneIsUsable) {
         try {
             var fresh = RedisConnection.open(factory.getRequiredNativeClient(), commandTimeout);

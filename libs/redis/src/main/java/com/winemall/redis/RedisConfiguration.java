@@ -20,8 +20,8 @@ public class RedisConfiguration {
         return new Redis(factory);
     }
 
-    /// [Redis] replaces a lost connection. Lettuce would send the unanswered commands again, and a
-    /// script could then run twice.
+    /// [Redis] replaces a lost connection. Commands run at most once: Lettuce's auto-reconnect
+    /// would replay pending commands, and a script could then run twice.
     @Bean
     LettuceClientOptionsBuilderCustomizer commandsAtMostOnce() {
         return options ->

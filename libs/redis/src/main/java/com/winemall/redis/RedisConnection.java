@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
 
 /// A connection to the servers that were primaries when it was opened.
 ///
-/// @param probeKeys one key of each primary; none of them exists
+/// @param probeKeys one non-existent key per primary
 /// @param lastReplyNanos when all primaries last accepted a probe, however late
 record RedisConnection(
         StatefulConnection<String, String> lettuce,
@@ -50,8 +50,8 @@ record RedisConnection(
                 new AtomicLong(System.nanoTime()));
     }
 
-    /// Finds the primaries anew: it resolves the address, asks the sentinels, or reads the topology
-    /// of the cluster.
+    /// Rediscovers the primaries: it resolves the address, asks the sentinels, or reads the
+    /// topology of the cluster.
     static RedisConnection open(AbstractRedisClient client, Duration commandTimeout) {
         if (client instanceof RedisClusterClient cluster) {
             cluster.refreshPartitions();
@@ -79,8 +79,7 @@ record RedisConnection(
                 .orElseThrow();
     }
 
-    /// Sends each primary a write that changes nothing. A replica would answer `PING`, but it
-    /// refuses this.
+    /// Sends each primary a no-op write. A replica would reply to `PING`, but it refuses this.
     ///
     /// @return empty if all of them have accepted it
     Optional<RuntimeException> probe() {
@@ -121,8 +120,8 @@ record RedisConnection(
         return System.nanoTime() - openedNanos > age.toNanos();
     }
 
-    /// Closes the connection when the commands in progress have had their time. The time for which
-    /// the server has been silent counts, so a dead primary does not hold them up after a failover.
+    /// Closes the connection after a grace period for in-flight commands. The time for which the
+    /// server has been silent counts, so a dead primary does not hold them up after a failover.
     void retire() {
         lettuce.getResources()
                 .timer()

@@ -2,8 +2,7 @@ package com.winemall.starter;
 
 import java.util.UUID;
 
-/// Creates ids: UUIDs of version 7, which increase with time and so are stored next to each other
-/// in an index.
+/// Generates UUIDv7 IDs, which are time-ordered and so have good index locality.
 @FunctionalInterface
 public interface IdGenerator {
 

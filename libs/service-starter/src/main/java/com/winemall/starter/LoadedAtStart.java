@@ -2,13 +2,13 @@ package com.winemall.starter;
 
 import org.springframework.context.SmartLifecycle;
 
-/// A component that reads its state before the web server takes requests. A constructor cannot do
-/// that, because start caches are recorded without a database (ADR 9).
+/// A component that loads its state before the web server accepts requests. A constructor cannot do
+/// that, because startup caches are recorded without a database (ADR 9).
 public abstract class LoadedAtStart implements SmartLifecycle {
 
     private volatile boolean isRunning;
 
-    /// An exception ends the start of the service.
+    /// Loads the state. An exception aborts startup.
     protected abstract void load();
 
     @Override

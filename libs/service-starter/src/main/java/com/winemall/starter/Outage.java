@@ -12,8 +12,8 @@ import org.springframework.transaction.TransactionSystemException;
 import org.springframework.util.backoff.BackOff;
 import org.springframework.util.backoff.ExponentialBackOff;
 
-/// Tells an outage of the database or of Kafka from a failure that one record causes. During an
-/// outage every record would fail, so none becomes a dead letter.
+/// Distinguishes a database or Kafka outage from a failure caused by one record (a poison message).
+/// During an outage every record would fail, so none is dead-lettered.
 public final class Outage {
 
     /// PostgreSQL's `read_only_sql_transaction`: after a failover this server is a replica.
@@ -24,7 +24,7 @@ public final class Outage {
 
     private Outage() {}
 
-    /// The delays between the attempts during an outage. The number of attempts is not limited.
+    /// Returns the retry backoff for an outage, with unlimited attempts.
     public static BackOff backOff() {
         var backOff = new ExponentialBackOff(RETRY_MILLIS, 2);
         backOff.setMaxInterval(RETRY_MILLIS_MAX);

@@ -24,8 +24,7 @@ public class ServiceAutoConfiguration {
         return Clock.tick(Clock.systemUTC(), Duration.of(1, ChronoUnit.MICROS));
     }
 
-    /// Other services read from the id of an order when it was placed, so ids have the clock's
-    /// time.
+    /// Other services derive the order time from the order ID, so IDs use this clock.
     @Bean
     IdGenerator idGenerator(Clock clock) {
         return new TimeOrderedEpochFactory(clock)::create;

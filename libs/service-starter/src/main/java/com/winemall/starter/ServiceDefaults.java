@@ -10,7 +10,7 @@ import org.springframework.core.io.ClassPathResource;
 
 /// Adds `service-defaults.yaml` with the lowest precedence, so that a service's `application.yaml`
 /// contains only what differs. Reactive applications are skipped: the gateway has this class on its
-/// class path in the all-in-one program, but must not get these defaults.
+/// class path in the all-in-one process, but must not get these defaults.
 final class ServiceDefaults implements EnvironmentPostProcessor {
 
     private static final String FILE = "service-defaults.yaml";

@@ -6,7 +6,8 @@ import java.util.concurrent.BlockingQueue;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.SmartLifecycle;
 
-/// A component with its own thread. Stopping it waits until the current work is finished.
+/// A background worker with a dedicated thread. Shutdown is graceful: it waits for the work in
+/// progress.
 public abstract class Worker implements SmartLifecycle {
 
     private final String name;
@@ -17,7 +18,7 @@ public abstract class Worker implements SmartLifecycle {
     private final Object takeLock = new Object();
     private boolean isTaking;
 
-    /// @param name of the thread
+    /// @param name the thread name
     protected Worker(String name) {
         this.name = name;
     }
@@ -25,8 +26,8 @@ public abstract class Worker implements SmartLifecycle {
     /// Returns soon after [#isRunning] has become false.
     protected abstract void work() throws InterruptedException;
 
-    /// Waits for the next item without a timeout, so that an idle worker uses no processor time.
-    /// Only the worker's own thread may call this.
+    /// Waits for the next item without a timeout, so that an idle worker uses no CPU time. Only the
+    /// worker's own thread may call this.
     ///
     /// @return null if the worker is being stopped and the queue is empty
     protected final <T> @Nullable T take(BlockingQueue<T> queue) {

@@ -1,5 +1,5 @@
-/// What all services have in common. This package has the clock, the ids and the life cycle of
-/// components, which all others use. `docs/architecture.md` lists the packages below it.
+/// The Spring Boot starter that all services share. This package has the clock, the IDs and the
+/// component lifecycle, which the other packages use.
 @NullMarked
 package com.winemall.starter;
 

@@ -1,9 +1,9 @@
 package com.winemall.settings;
 
-/// What needs a proof of age.
+/// The scope of age verification.
 public enum AdultsOnly {
     OFF,
     ORDER,
-    /// A proof of age is needed to order, and also to see wines, sales and coupon campaigns.
+    /// Proof of age is needed to order, and also to see wines, sales and coupon campaigns.
     ACCESS
 }

@@ -1,6 +1,9 @@
 package com.winemall.settings;
 
-/// What a customer can do only with a proof of age.
+/// The age verification settings.
+///
+/// @param adultCheck what requires age verification: nothing (`OFF`), ordering (`ORDER`), or also
+///   viewing products, sales and coupon campaigns (`ACCESS`)
 public record AgeRule(
         @Setting(initial = "OFF", required = true, property = "winemall.shop.adult-check")
                 AdultsOnly adultCheck)

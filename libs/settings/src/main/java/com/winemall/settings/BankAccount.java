@@ -3,12 +3,14 @@ package com.winemall.settings;
 import com.winemall.contracts.Alphanumerics;
 import java.util.Locale;
 
-/// The merchant's account for transfers, as customers are to read it.
+/// The merchant's bank account for transfers, as shown to customers.
 ///
-/// @param number the account number or the IBAN
+/// @param bank the bank name
+/// @param number the account number or IBAN
+/// @param holder the account holder
 public record BankAccount(String bank, String number, String holder) {
 
-    /// Returns an account number as programs write it: in capitals, without spaces or punctuation,
+    /// Returns an account number in electronic format: in capitals, without spaces or punctuation,
     /// and without the word IBAN before it.
     public static String electronic(String number) {
         return Alphanumerics.of(number).toUpperCase(Locale.ROOT).replaceFirst("^IBAN", "");

@@ -9,7 +9,7 @@ public record Colour(int red, int green, int blue) {
     static final Colour BLACK = new Colour(0, 0, 0);
     static final Colour WHITE = new Colour(255, 255, 255);
 
-    /// @param hex `#rrggbb`
+    /// @param hex the colour as `#rrggbb`
     public static Colour of(String hex) {
         int rgb = HexFormat.fromHexDigits(hex, 1, 7);
         return new Colour(rgb >> 16, rgb >> 8 & 0xff, rgb & 0xff);

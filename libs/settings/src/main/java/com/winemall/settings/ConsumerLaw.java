@@ -5,10 +5,11 @@ import java.time.ZoneId;
 
 /// The consumer law that the shop sells under.
 ///
-/// @param country of the seller, two letters (ISO 3166-1). `KR` adds what only Korean law demands
-/// @param zone where a day ends
-/// @param withdrawalDays for which customers can give wine back after they got it; 0 stands for 7
-///   in Korea and 14 elsewhere
+/// @param country the seller's two-letter country code (ISO 3166-1); `KR` adds the requirements of
+///   Korean law
+/// @param zone the time zone in which days end
+/// @param withdrawalDays the withdrawal period in days from receipt; 0 means 7 in Korea and 14
+///   elsewhere
 public record ConsumerLaw(String country, ZoneId zone, int withdrawalDays) {
 
     private static final String KOREA = "KR";
@@ -24,7 +25,8 @@ public record ConsumerLaw(String country, ZoneId zone, int withdrawalDays) {
         }
     }
 
-    /// The fewest days for a return that the law allows; 0 if it has no such rule, or is not known.
+    /// Returns the statutory minimum withdrawal period in days; 0 if there is none or it is
+    /// unknown.
     public int withdrawalDaysMin() {
         return CountryRules.of(country).map(CountryRules::withdrawalDaysMin).orElse(0);
     }
@@ -41,7 +43,7 @@ public record ConsumerLaw(String country, ZoneId zone, int withdrawalDays) {
         return country.equals(KOREA);
     }
 
-    /// Until when wine can be given back that a customer got then. That day itself does not count.
+    /// Returns the end of the withdrawal period. The day of receipt does not count.
     public Instant withdrawalEnd(Instant receivedAt) {
         return receivedAt
                 .atZone(zone)

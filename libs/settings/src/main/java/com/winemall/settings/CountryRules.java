@@ -13,15 +13,18 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.io.ClassPathResource;
 
-/// One line of `country-rules.txt`, which names the sources.
+/// A country's legal requirements and suggested settings.
 ///
-/// @param country in two letters (ISO 3166-1)
-/// @param zone the id of a time zone
-/// @param vatPercent absent unless one rate is known to apply to all wines
-/// @param withdrawalDaysMin 0 if the law demands no days for a return
-/// @param pricePerLitre whether each price has to be shown per litre, too
-/// @param invoices whether the console proposes to turn invoices on
-/// @param invoiceYears for how many years the console proposes to keep them
+/// @param country the ISO 3166-1 alpha-2 country code
+/// @param currency the ISO 4217 currency code
+/// @param zone the time zone ID
+/// @param vatPercent the VAT rate, in percent; absent unless one rate is known to apply to all
+///   wines
+/// @param withdrawalDaysMin the statutory minimum return period, in days; 0 if there is none
+/// @param minimumAge the minimum age for buying wine, in years
+/// @param pricePerLitre whether prices must also be shown per litre
+/// @param invoices whether the console suggests enabling invoices
+/// @param invoiceYears the suggested invoice retention period, in years
 public record CountryRules(
         String country,
         Currency currency,

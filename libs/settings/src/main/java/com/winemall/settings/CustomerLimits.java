@@ -2,15 +2,17 @@ package com.winemall.settings;
 
 import java.time.Duration;
 
-/// How much stock one customer can hold without paying. Orders of limited sales do not count,
-/// because sales have limits of their own.
+/// The limits on stock that one customer can reserve without paying. Orders from sales are
+/// excluded, because sales have their own limits.
 ///
-/// @param bottlesMax bottles in all unpaid orders of a customer; 0 for no limit
-/// @param lapsedOrdersMax orders that may end unpaid within `pause`; 0 for no limit
-/// @param pause how long a customer who has reached `lapsedOrdersMax` cannot order, counted from
-///   the end of the first of these orders
-/// @param reservedUnitsMax the most units of one product that a customer's backorders can ask for
-///   in total
+/// @param bottlesMax the maximum number of bottles across a customer's unpaid orders; 0 for no
+///   limit
+/// @param lapsedOrdersMax the maximum number of orders that may end unpaid within `pause`; 0 for no
+///   limit
+/// @param pause how long a customer who reaches `lapsedOrdersMax` cannot order, as an ISO 8601
+///   duration; counted from the end of the first of those orders
+/// @param reservedUnitsMax the maximum number of units of one product across a customer's
+///   backorders
 public record CustomerLimits(
         @Setting(
                         initial = "24",

@@ -3,14 +3,15 @@ package com.winemall.settings;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Whether orders are sent to an address, where to, and for how much.
+/// The delivery settings.
 ///
-/// @param cost of one order, in minor units
-/// @param freeFrom the price of the wines, in minor units and before a coupon, from which delivery
-///   is free
-/// @param countries the countries that the shop sends to, in two letters each; empty for all
+/// @param offered whether delivery is offered
+/// @param cost the flat rate per order, in minor units of the shop's currency
+/// @param freeFrom the subtotal before coupons that qualifies for free delivery, in minor units of
+///   the shop's currency
+/// @param countries the ISO 3166-1 alpha-2 codes of the destination countries; empty for all
 ///   countries
-/// @param zones if there are any, they apply instead of `cost`, `freeFrom` and `countries`
+/// @param zones the delivery zones, which override `cost`, `freeFrom` and `countries` unless empty
 public record DeliveryOffer(
         @Setting(initial = "true", required = true, property = "winemall.fulfilment.delivery")
                 boolean offered,
@@ -30,7 +31,7 @@ public record DeliveryOffer(
         List<DeliveryZone> zones)
         implements Section {
 
-    /// The bound of each amount of a delivery, in minor units.
+    /// The upper bound of delivery amounts, in minor units.
     public static final long AMOUNT_MAX = 1_000_000_000;
 
     public Tariff tariff() {

@@ -5,15 +5,16 @@ import com.winemall.contracts.DeliveryRate;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Places to which delivery costs the same, and that have the same VAT.
+/// A set of destinations that share delivery prices and VAT.
 ///
-/// @param name unique in the shop; absent only in the single zone of a flat tariff
-/// @param countries in two letters each; empty for all countries
-/// @param postalCodes beginnings such as `63`, or ranges of equally long beginnings such as
-///   `63000..63644`, in the zone's only country; empty for the whole of the countries
-/// @param freeFrom the price of the wines, in minor units and before a coupon, from which delivery
-///   is free
-/// @param vat absent if the shop's own rate applies
+/// @param name the unique zone name; absent only for the single zone of a flat rate
+/// @param countries the ISO 3166-1 alpha-2 country codes; empty for all countries
+/// @param postalCodes the postal code prefixes (`63`) or ranges of equal-length prefixes
+///   (`63000..63644`) in the zone's only country; empty for all postal codes
+/// @param prices the prices by parcel size
+/// @param freeFrom the subtotal before coupons that qualifies for free delivery, in minor units of
+///   the shop's currency
+/// @param vat the zone's VAT; absent if the shop's rate applies
 public record DeliveryZone(
         @Nullable String name,
         List<String> countries,

@@ -11,8 +11,8 @@ public record Gtin(String digits) {
     /// Matches the digits of each GTIN, whatever its check digit is.
     public static final String PATTERN = "\\d{8}|\\d{12,14}";
 
-    /// From the right, the digits weigh 1 and 3 in turn. The library's routine for EANs takes only
-    /// 13 digits.
+    /// From the right, the digits have alternating weights of 1 and 3. The library's routine for
+    /// EANs takes only 13 digits.
     private static final CheckDigit CHECK_DIGIT = new ModulusTenCheckDigit(new int[] {1, 3}, true);
 
     /// @throws IllegalArgumentException if the length or the check digit is wrong

@@ -17,9 +17,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 import org.springframework.core.env.Environment;
 
-/// Reads the first values of the [ShopSettings]. Each section has these values until the merchant
-/// saves it in the console. A [Setting] declares its own first value, so this class has only lists,
-/// and values that have a format or depend on others.
+/// Reads the defaults of the [ShopSettings]. Each section has these values until the merchant saves
+/// it in the console. A [Setting] declares its own default, so this class has only lists, and
+/// values that have a format or depend on others.
 public final class InitialSettings {
 
     /// The name of a shop whose merchant has not chosen one.

@@ -2,7 +2,7 @@ package com.winemall.settings;
 
 import org.jspecify.annotations.Nullable;
 
-/// Why the application does not start with its settings. Never contains a value, which may be a
+/// Thrown at startup for an invalid setting. The message never contains the value, which may be a
 /// secret.
 public final class InvalidSetting extends RuntimeException {
 
@@ -10,18 +10,18 @@ public final class InvalidSetting extends RuntimeException {
 
     private final String action;
 
-    /// @param action what the operator has to do
+    /// @param action the fix for the operator to apply
     public InvalidSetting(String property, String reason, String action) {
         this(property + " " + reason, action);
     }
 
-    /// @param action what the operator has to do
+    /// @param action the fix for the operator to apply
     public InvalidSetting(String message, String action) {
         super(message);
         this.action = action;
     }
 
-    /// @param value null or blank if it is missing
+    /// @param value the configured value; null or blank if it is missing
     /// @return the value of a setting without a default
     /// @throws InvalidSetting if it is missing
     public static String require(String property, @Nullable String value, String action) {

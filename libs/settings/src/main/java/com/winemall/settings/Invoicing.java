@@ -7,13 +7,16 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Whether the shop issues invoices, and what they say beside the seller's particulars (ADR 103).
+/// The invoice settings.
 ///
-/// @param vatNumber the seller's; invoices need it, or else the seller's business number
-/// @param prefix stands before the year in each number
-/// @param retentionYears after the end of its year, for which a document outlives a deleted account
-/// @param closingText stands at the end of each document
-/// @param periods in which invoices were on, the oldest first. The shop records them itself
+/// @param enabled whether the shop issues invoices
+/// @param vatNumber the seller's VAT number; invoices require this or the business registration
+///   number
+/// @param prefix the text before the year in each invoice number
+/// @param retentionYears how long a deleted account's documents are retained, in years from the end
+///   of the year of issue
+/// @param closingText the footer text of each document
+/// @param periods the periods in which invoicing was enabled, oldest first; recorded automatically
 public record Invoicing(
         @Setting(initial = "false", required = true) boolean enabled,
         @Setting(max = "30") @Nullable String vatNumber,
@@ -45,7 +48,10 @@ public record Invoicing(
         return SectionBuilder.from(this).set("periods", List.copyOf(next)).build();
     }
 
-    /// @param until absent while invoices are on
+    /// A period in which invoicing was enabled.
+    ///
+    /// @param from the start of the period
+    /// @param until the end of the period; absent while invoicing is enabled
     public record InvoicingPeriod(Instant from, @Nullable Instant until) {
 
         boolean contains(Instant at) {

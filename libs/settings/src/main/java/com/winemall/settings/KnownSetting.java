@@ -6,9 +6,9 @@ import java.util.regex.Pattern;
 
 /// A line of `known-settings.txt`.
 ///
-/// @param name as in configuration files. `[]` stands for an index of a list, and `*` for a key of
-///   a map
-/// @param secretOf the only services that may get its value; empty if it is no secret
+/// @param name the property name, as in configuration files. `[]` stands for an index of a list,
+///   and `*` for a key of a map
+/// @param secretOf the only services that may get its value; empty if it is not a secret
 public record KnownSetting(String name, List<String> secretOf) {
 
     private static final String SECRET = "secret of";
@@ -39,7 +39,7 @@ public record KnownSetting(String name, List<String> secretOf) {
                         .replace("*", "[A-Z0-9]+"));
     }
 
-    /// Spring Boot's rule: dots become underscores, and dashes are removed.
+    /// Spring Boot's relaxed binding: dots become underscores, and dashes are removed.
     private String spelled() {
         return name.replace("-", "").replace('.', '_').toUpperCase(Locale.ROOT);
     }

@@ -51,10 +51,10 @@ public final class KnownSettings {
                 || patterns.stream().anyMatch(pattern -> pattern.matcher(variable).matches());
     }
 
-    /// Checks the names of an environment. Names that do not begin with `WINEMALL_` are ignored,
+    /// Validates environment variable names. Names that do not begin with `WINEMALL_` are ignored,
     /// and so are those of retired settings.
     ///
-    /// @throws InvalidSetting that lists each unknown variable with the nearest known one
+    /// @throws InvalidSetting if a variable is unknown; the message suggests the closest match
     public void requireKnown(Collection<String> variables) {
         var unknown =
                 variables.stream()

@@ -25,7 +25,7 @@ import org.springframework.util.StringUtils;
 /// [ShopSettings#offeredLanguages].
 public final class Languages {
 
-    /// The language that the HTTP API promises where a request names none.
+    /// The HTTP API's default language.
     public static final Language DEFAULT = Language.KOREAN;
 
     /// Browsers send far shorter headers. The limit bounds the work for one request.

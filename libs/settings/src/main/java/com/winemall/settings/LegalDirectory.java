@@ -20,8 +20,9 @@ public final class LegalDirectory {
     /// Returns the versions in alphabetical order. The last one is in force, unless the merchant
     /// has published one in the console.
     ///
-    /// @param name `terms` or `privacy`
-    /// @param directory null for the template that comes with the gateway
+    /// @param name the document name: `terms` or `privacy`
+    /// @param directory the directory of the legal texts; null for the template that comes with the
+    ///   gateway
     /// @throws InvalidSetting if the directory cannot be read
     public static List<String> versions(String name, @Nullable Path directory) {
         if (directory == null) {

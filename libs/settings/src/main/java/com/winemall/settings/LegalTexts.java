@@ -2,7 +2,10 @@ package com.winemall.settings;
 
 import org.jspecify.annotations.Nullable;
 
-/// The texts in force. One that is null was never published in the console, and the gateway then
-/// serves its own: the files in `winemall.shop.texts`, or a template.
+/// The current legal texts. For a text never published in the console, the shop serves the file in
+/// `winemall.shop.texts` or a template.
+///
+/// @param terms the terms of sale; absent if never published
+/// @param privacy the privacy policy; absent if never published
 public record LegalTexts(@Nullable LegalText terms, @Nullable LegalText privacy)
         implements Section {}

@@ -3,13 +3,13 @@ package com.winemall.settings;
 import com.winemall.contracts.LocalizedText;
 import org.jspecify.annotations.Nullable;
 
-/// How the shop presents itself.
+/// The branding settings.
 ///
-/// @param name what customers call the shop; the seller's legal name is in [Merchant]
-/// @param logo the file name of an uploaded picture
-/// @param accent a colour as `#rrggbb`, in lower case; null for the colour of the pages' own design
-/// @param intro a few lines for the first page
-/// @param picture the file name of an uploaded picture for the first page
+/// @param name the shop's display name, which may differ from the seller's legal name
+/// @param logo the file name of the uploaded logo
+/// @param accent the brand colour, as lowercase `#rrggbb`; absent for the default colour
+/// @param intro the home page introduction
+/// @param picture the file name of the uploaded home page image
 public record Look(
         String name,
         @Nullable String logo,
@@ -31,7 +31,7 @@ public record Look(
         return logo == null ? null : PICTURES + logo;
     }
 
-    /// Returns the path of the first page's picture, or null if the shop has none.
+    /// Returns the path of the home page's picture, or null if the shop has none.
     public @Nullable String picturePath() {
         return picture == null ? null : PICTURES + picture;
     }

@@ -4,11 +4,16 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The seller, named on each page and in each mail. A new shop has none of these particulars.
+/// The seller's business details, shown on every page and in every email. All fields are absent in
+/// a new shop.
 ///
-/// @param representative the person who represents the business
-/// @param businessNumber of the business registration
-/// @param mailOrderNumber of the report as a mail-order seller
+/// @param name the seller's legal name
+/// @param representative the business's legal representative
+/// @param address the business address
+/// @param phone the contact phone number
+/// @param email the contact email address
+/// @param businessNumber the business registration number
+/// @param mailOrderNumber the Korean mail-order registration number
 public record Merchant(
         @Nullable String name,
         @Setting(max = "100", property = "winemall.merchant.representative")
@@ -22,7 +27,7 @@ public record Merchant(
                 @Nullable String mailOrderNumber)
         implements Section {
 
-    /// Returns the names of the particulars that this law demands and that are missing.
+    /// Returns the names of the legally required business details that are missing.
     public List<String> missing(ConsumerLaw law) {
         List<String> missing = new ArrayList<>();
         addIfMissing(missing, "name", name);

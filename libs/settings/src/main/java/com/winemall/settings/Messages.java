@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.support.ResourceBundleMessageSource;
 
 /// The texts of `messages/NAME.properties`, which is English, and of its translations such as
-/// `messages/NAME_ko.properties`. Each text is a [java.text.MessageFormat]. A text that is not
-/// translated is given in English.
+/// `messages/NAME_ko.properties`. Each text is a [java.text.MessageFormat]. Missing translations
+/// fall back to English.
 public final class Messages {
 
     static final Messages FORMATS = named("formats");
@@ -34,12 +34,14 @@ public final class Messages {
         source.setAlwaysUseMessageFormat(true);
     }
 
-    /// @param name is unique among all modules, because the services can share one class path
+    /// @param name the bundle name, which must be unique across modules because the services can
+    ///   share one class path
     public static Messages named(String name) {
         return new Messages(name);
     }
 
-    /// @param arguments a [LocalizedText] among them is inserted in the same language
+    /// @param arguments the message arguments; a [LocalizedText] among them is inserted in the same
+    ///   language
     /// @throws org.springframework.context.NoSuchMessageException if the English file lacks the key
     public String get(Language language, String key, Object... arguments) {
         var values =

@@ -8,9 +8,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 
-/// A payment method that the shop or a sale has turned on.
+/// A payment method enabled for the shop or a sale.
 ///
-/// @param groupIds the groups whose members may use it; empty for all customers
+/// @param method the payment method
+/// @param groupIds the IDs of the customer groups that may use it; empty for all customers
 @JsonRootName("OfferedWay")
 public record OfferedMethod(@JsonProperty("way") PaymentMethod method, List<UUID> groupIds) {
 

@@ -1,5 +1,6 @@
 package com.winemall.settings;
 
-/// Whether the merchant has opened the shop. Holidays are another matter: they close an open shop
-/// for some days.
+/// The shop's launch status, which is independent of holiday closures.
+///
+/// @param open whether the merchant has opened the shop
 public record Opening(@Setting(required = true) boolean open) implements Section {}

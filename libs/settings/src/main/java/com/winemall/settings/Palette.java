@@ -9,13 +9,13 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The colours that follow from the merchant's accent colour, for the light and the dark look.
+/// The colours derived from the merchant's accent colour, for the light and the dark theme.
 ///
-/// No colour is refused. One that would be hard to read is darkened for the light look, or
-/// lightened for the dark look, just until it has the contrast that WCAG 2.2 demands of text (level
-/// AA).
+/// No colour is refused. One that would be hard to read is darkened for the light theme, or
+/// lightened for the dark theme, just until it has the contrast that WCAG 2.2 demands of text
+/// (level AA).
 ///
-/// @param panel the background of status panels, which are dark in both looks
+/// @param panel the background of status panels, which are dark in both themes
 public record Palette(Shades light, Shades dark, Colour panel) {
 
     static final double CONTRAST_MIN = 4.5;
@@ -35,19 +35,19 @@ public record Palette(Shades light, Shades dark, Colour panel) {
                             Colour.of("#1b3329")),
                     Colour.of("#13271e"));
 
-    // These are surfaces of `tokens.css`. In each look, the well gives text the least contrast.
+    // These are surfaces of `tokens.css`. In each theme, the well gives text the least contrast.
     private static final Colour LIGHT_SHEET = Colour.of("#fdfdfb");
     private static final Colour LIGHT_WELL = Colour.of("#e9ebe5");
     private static final Colour DARK_PAPER = Colour.of("#0f1412");
     private static final Colour DARK_WELL = Colour.of("#222a26");
 
-    /// @param accent for text, lines and buttons
-    /// @param strong for a button under the pointer
-    /// @param onAccent for the text of a button
+    /// @param accent the colour for text, lines and buttons
+    /// @param strong the button hover colour
+    /// @param onAccent the button text colour
     /// @param wash a tinted background
     public record Shades(Colour accent, Colour strong, Colour onAccent, Colour wash) {}
 
-    /// @param accent `#rrggbb`; null for the colours of the pages' own design
+    /// @param accent the accent colour as `#rrggbb`; null for the default palette
     public static Palette of(@Nullable String accent) {
         if (accent == null) {
             return STANDARD;

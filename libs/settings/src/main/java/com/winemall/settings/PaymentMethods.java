@@ -6,13 +6,13 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The payment methods that the merchant has turned on. [ShopSettings#paymentMethodsFor] tells
-/// which of them a customer can use.
+/// The payment method settings.
 ///
-/// @param atPickupWithin how long the bottles are kept for a customer who pays at pick-up
-/// @param transferWithin how long they are kept for a transfer to arrive
-/// @param account present if transfers are offered. It stays when they are turned off, because
-///   earlier orders may still await theirs.
+/// @param offered the enabled payment methods
+/// @param atPickupWithin how long stock is reserved for payment at pick-up, as an ISO 8601 duration
+/// @param transferWithin how long stock is reserved for a bank transfer, as an ISO 8601 duration
+/// @param account the bank account for transfers; retained when transfers are disabled, because
+///   earlier orders may still await payment
 @JsonRootName("WaysToPay")
 public record PaymentMethods(
         List<OfferedMethod> offered,
@@ -37,7 +37,7 @@ public record PaymentMethods(
         return offered.stream().anyMatch(it -> it.method() == method);
     }
 
-    /// Returns the time to pay with an offline method. [TimesToPay] has that of the provider.
+    /// Returns the payment window of an offline method. [TimesToPay] has that of the provider.
     public Duration timeFor(PaymentMethod method) {
         return switch (method) {
             case AT_PICKUP -> atPickupWithin;

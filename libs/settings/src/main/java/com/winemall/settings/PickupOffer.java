@@ -7,11 +7,13 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/// Whether orders can be collected, and in which stores.
+/// The pick-up settings.
 ///
-/// @param collectWithin how long an order waits in a store before it is cancelled
-/// @param stores the first one is used where no other is chosen
-/// @param removedStores as they were at their removal, because earlier orders still name them
+/// @param offered whether pick-up is offered
+/// @param collectWithin how long an order awaits pick-up before it is cancelled, as an ISO 8601
+///   duration
+/// @param stores the pick-up locations; the first is the default
+/// @param removedStores the removed locations, retained because earlier orders refer to them
 public record PickupOffer(
         @Setting(initial = "false", required = true, property = "winemall.fulfilment.pickup")
                 boolean offered,
@@ -26,12 +28,12 @@ public record PickupOffer(
         List<PickupStore> removedStores)
         implements Section {
 
-    /// Returns the present stores, followed by the removed ones.
+    /// Returns the current stores, followed by the removed ones.
     public List<PickupStore> allStores() {
         return Stream.concat(stores.stream(), removedStores.stream()).toList();
     }
 
-    /// Returns the present and the removed stores whose ids are not in a new list.
+    /// Returns the present and the removed stores whose IDs are not in a new list.
     public List<PickupStore> storesMissingFrom(List<PickupStore> next) {
         return allStores().stream()
                 .filter(store -> next.stream().noneMatch(it -> it.id().equals(store.id())))
@@ -48,9 +50,15 @@ public record PickupOffer(
                 .toList();
     }
 
-    /// @param licence the number of the licence to sell alcohol there
-    /// @param closed whether the store takes no new orders. Its earlier orders are still handed
-    ///   over.
+    /// A pick-up location.
+    ///
+    /// @param id the store ID
+    /// @param name the store name
+    /// @param address the store address
+    /// @param hours the opening hours
+    /// @param licence the store's alcohol licence number
+    /// @param closed whether the store is closed to new orders; existing orders can still be picked
+    ///   up
     public record PickupStore(
             UUID id,
             LocalizedText name,
@@ -59,7 +67,7 @@ public record PickupOffer(
             String licence,
             boolean closed) {
 
-        /// A translation of the address into a further language is no move.
+        /// Adding a translation of the address does not count as a move.
         private boolean hasMovedFrom(PickupStore before, List<Language> offered) {
             return id.equals(before.id)
                     && offered.stream()

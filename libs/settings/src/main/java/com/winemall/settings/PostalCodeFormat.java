@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.springframework.core.io.ClassPathResource;
 
-/// Reads the postal codes of one country, both those of customers and those of a [DeliveryZone].
+/// Parses the postal codes of one country, both those of customers and those of a [DeliveryZone].
 /// The formats are in `postal-codes.txt`, which names their source.
 public final class PostalCodeFormat {
 
@@ -55,8 +55,8 @@ public final class PostalCodeFormat {
                         : Pattern.compile("^" + country + "(?: ?- ?| (?=[A-Z]))");
     }
 
-    /// @param country two letters (ISO 3166-1). The format of a country without postal codes
-    ///   accepts none.
+    /// @param country the two-letter country code (ISO 3166-1). The format of a country without
+    ///   postal codes accepts none.
     public static PostalCodeFormat of(String country) {
         return BY_COUNTRY.getOrDefault(country, NONE);
     }
@@ -70,7 +70,7 @@ public final class PostalCodeFormat {
     }
 
     /// Returns the code as its country writes it, such as `SW1A 1AA` for `sw1a1aa`, or empty if it
-    /// has not the country's format. The code need not be in use.
+    /// does not match the country's format. The code need not be in use.
     public Optional<String> normalize(String typed) {
         var text = clean(typed);
         return Stream.concat(spellings(plain(text)), withCountry(plain(withoutPrefix(text))))
@@ -78,7 +78,7 @@ public final class PostalCodeFormat {
                 .findFirst();
     }
 
-    /// Reads a beginning such as `63`, or a range such as `97..98`, `97~98` or `97-98`.
+    /// Parses a prefix such as `63`, or a range such as `97..98`, `97~98` or `97-98`.
     ///
     /// @return empty if no code of the country can begin so, if the ends of a range differ in their
     ///   length or descend, or if a hyphen can mean either a range or a part of a code, as in the
@@ -109,8 +109,8 @@ public final class PostalCodeFormat {
         };
     }
 
-    /// Returns the form in which codes and their beginnings are compared as texts. The parts of a
-    /// British code get fixed widths, so that `PH1` is not a beginning of `PH16`, and `PO3` sorts
+    /// Returns the form in which codes and their prefixes are compared as texts. The parts of a
+    /// British code get fixed widths, so that `PH1` is not a prefix of `PH16`, and `PO3` sorts
     /// before `PO30`. Any text has a key, because version 1.0.0 has stored codes without a check.
     String key(String code) {
         var text = withoutPrefix(clean(code));
@@ -144,8 +144,8 @@ public final class PostalCodeFormat {
                 : Optional.empty();
     }
 
-    /// A space or a hyphen has to stand where the country writes it, so that two beginnings without
-    /// a comma are not taken for one.
+    /// A space or a hyphen has to stand where the country writes it, so that two prefixes without a
+    /// comma are not taken for one.
     private Optional<String> beginning(String typed) {
         var text = withoutPrefix(typed.strip().replaceFirst("\\*$", ""));
         if (text.isEmpty()

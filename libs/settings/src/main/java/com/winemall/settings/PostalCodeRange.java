@@ -1,12 +1,14 @@
 package com.winemall.settings;
 
-/// The postal codes whose beginnings lie between `first` and `last`, both included. The two are
-/// equal for a single beginning.
+/// An inclusive range of postal code prefixes.
+///
+/// @param first the first prefix
+/// @param last the last prefix; equal to `first` for a single prefix
 public record PostalCodeRange(String first, String last) {
 
     private static final String SIGN = "..";
 
-    /// Reads an entry of [DeliveryZone#postalCodes]. [PostalCodeFormat#range] reads what is typed.
+    /// Parses an entry of [DeliveryZone#postalCodes]. [PostalCodeFormat#range] reads what is typed.
     static PostalCodeRange ofEntry(String entry) {
         int at = entry.indexOf(SIGN);
         return at < 0

@@ -2,9 +2,10 @@ package com.winemall.settings;
 
 import org.jspecify.annotations.Nullable;
 
-/// What came of asking an outside company with the shop's keys, in a call that changes nothing.
+/// The result of a read-only connection test against an external provider.
 ///
-/// @param provider its name in [Providers], such as `STRIPE`
+/// @param provider the provider name, such as `STRIPE`
+/// @param state the test result
 /// @param detail the provider's error code, or the kind of network failure
 public record ProviderStatus(String provider, State state, @Nullable String detail) {
 
@@ -12,7 +13,7 @@ public record ProviderStatus(String provider, State state, @Nullable String deta
         WORKS,
         NOT_SET_UP,
         KEY_REFUSED,
-        /// The provider was not reached, or answered with an error that is not about the keys.
+        /// The provider was not reached, or responded with an error that is not about the keys.
         NO_ANSWER
     }
 }

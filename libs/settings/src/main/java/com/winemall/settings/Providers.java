@@ -4,9 +4,8 @@ import java.util.Optional;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 
-/// The outside companies that the shop uses for payments, for proofs of age and for mail. `NONE`
-/// means that one is not set up yet: the shop starts, but takes no money, identifies no member or
-/// sends no mail.
+/// The third-party providers for payments, age verification and email. `NONE` means that one is not
+/// set up yet: the shop starts, but takes no money, identifies no member or sends no email.
 ///
 /// The choice depends on no secret, so every service that has the shop's settings makes the same
 /// one.

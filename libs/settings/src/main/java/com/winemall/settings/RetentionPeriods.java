@@ -4,10 +4,10 @@ import java.time.Duration;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
-/// How long personal data is kept that the law wants to be kept, from the last change on.
+/// The statutory retention periods of personal data, counted from the last change.
 ///
-/// @param contracts of orders that were paid, with their mails
-/// @param notices all other mails
+/// @param contracts the period for paid orders and their emails
+/// @param notices the period for all other emails
 @ConfigurationProperties("winemall.retention")
 public record RetentionPeriods(
         @DefaultValue("1825d") Duration contracts, @DefaultValue("180d") Duration notices) {}

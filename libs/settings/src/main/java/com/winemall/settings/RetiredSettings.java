@@ -10,7 +10,7 @@ import org.springframework.boot.logging.DeferredLogFactory;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /// Warns of each retired setting that is still set, in a variable, an argument or a file. The
-/// service starts nevertheless, so that an update needs no change of the configuration.
+/// service starts anyway, so that an upgrade needs no configuration change.
 final class RetiredSettings implements EnvironmentPostProcessor {
 
     private final Log log;

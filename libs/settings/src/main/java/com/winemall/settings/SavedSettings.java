@@ -11,9 +11,8 @@ public final class SavedSettings {
 
     private SavedSettings() {}
 
-    /// Returns the settings in force. A section that was never saved has its initial value, and so
-    /// has a field that was added after its section was saved. No value is checked against its
-    /// bounds.
+    /// Returns the settings in force. A section that was never saved has its default, and so has a
+    /// field that was added after its section was saved. No value is checked against its bounds.
     ///
     /// @throws tools.jackson.core.JacksonException if the text is not such a document
     public static ShopSettings read(String document, ShopSettings initial) {

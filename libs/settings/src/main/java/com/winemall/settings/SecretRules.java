@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;
 
-/// What every secret in the settings has to satisfy.
+/// Validation rules for configured secrets.
 public final class SecretRules {
 
     private static final String ACTION =

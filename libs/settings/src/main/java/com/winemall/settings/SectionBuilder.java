@@ -10,7 +10,7 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.util.ReflectionUtils;
 
 /// Builds a section by the names of its fields. Code that uses it instead of the constructor stays
-/// as it is when the section gets another [Setting].
+/// as it is when the section gets another [Setting]. Not thread-safe.
 public final class SectionBuilder<S extends Section> {
 
     private final Class<S> type;
@@ -32,7 +32,7 @@ public final class SectionBuilder<S extends Section> {
         return builder;
     }
 
-    /// Begins with the first value of each [Setting].
+    /// Begins with the default of each [Setting].
     static <S extends Section> SectionBuilder<S> initial(Class<S> type, Binder properties) {
         var builder = new SectionBuilder<>(type);
         SettingDefinition.allOf(type)

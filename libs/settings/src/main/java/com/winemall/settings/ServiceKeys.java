@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.springframework.core.env.Environment;
 
-/// The credential of the calls that the gateway and the services make on their own behalf. A caller
-/// sends the first key and a service accepts all of them, so that a key can be replaced while the
-/// shop runs. A key gives no role, and opens nothing under `/api`.
+/// The shared secrets for service-to-service authentication. A caller sends the first key and a
+/// service accepts all of them, so that a key can be rotated without downtime. A key grants no role
+/// and no access under `/api`.
 public final class ServiceKeys {
 
     public static final String PROPERTY = "winemall.service-keys";
@@ -47,7 +47,7 @@ public final class ServiceKeys {
         return accepted.stream().map(it -> new String(it, StandardCharsets.UTF_8)).toList();
     }
 
-    /// The time that this takes does not reveal how much of a key was right.
+    /// Compares in constant time to prevent timing attacks.
     public boolean accepts(String key) {
         var given = key.getBytes(StandardCharsets.UTF_8);
         return accepted.stream().anyMatch(it -> MessageDigest.isEqual(given, it));

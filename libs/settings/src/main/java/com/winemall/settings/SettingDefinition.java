@@ -14,7 +14,7 @@ import org.springframework.util.ClassUtils;
 
 /// A field of a section with its [Setting].
 ///
-/// @param type is never primitive
+/// @param type the field type, which is never primitive
 public record SettingDefinition(String name, Class<?> type, boolean isNullable, Setting declared) {
 
     private static final int DECIMALS_MAX = 2;
@@ -63,8 +63,7 @@ public record SettingDefinition(String name, Class<?> type, boolean isNullable, 
         return new BigDecimal(declared.max());
     }
 
-    /// Returns what is wrong with a value, in the words of Bean Validation, or empty if it is
-    /// valid.
+    /// Returns a Bean Validation style error message, or empty if the value is valid.
     public Optional<String> violation(@Nullable Object value) {
         return Optional.ofNullable(
                 switch (value) {
@@ -85,7 +84,7 @@ public record SettingDefinition(String name, Class<?> type, boolean isNullable, 
     }
 
     /// Returns the value of the property if it is set, and otherwise the declared one. A property
-    /// may lie outside the other bounds, as the short times to pay of a demo do.
+    /// may lie outside the other bounds, as the short payment windows of a demo do.
     ///
     /// @throws InvalidSetting if the property is a number below its `min`
     @Nullable Object initialValue(Binder properties) {

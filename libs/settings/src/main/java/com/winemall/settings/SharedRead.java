@@ -1,7 +1,7 @@
 package com.winemall.settings;
 
-/// Marks a request whose answer the gateway gives to many readers. The service then leaves out what
-/// only staff may see, even if the request has the token of a member of staff.
+/// Marks a request whose response the gateway shares between clients. The service then leaves out
+/// what only staff may see, even if the request has the token of a staff member.
 public final class SharedRead {
 
     public static final String HEADER = "X-Shared-Read";

@@ -9,10 +9,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// What customers pay with. All amounts are whole numbers of its minor unit, such as won or cents.
+/// The shop's currency. All amounts are whole numbers of its minor unit, such as won or cents.
 public record ShopCurrency(Currency currency) {
 
-    /// A format is slow to make and not safe for threads, so each use takes a copy of one of these.
+    /// `NumberFormat` is slow to create and not thread-safe, so each use clones one of these.
     private static final Map<Map.Entry<Currency, Locale>, NumberFormat> FORMATS =
             new ConcurrentHashMap<>();
 
@@ -25,13 +25,13 @@ public record ShopCurrency(Currency currency) {
         }
     }
 
-    /// The decimals of the minor unit, by ISO 4217. Pages and mails show all of them. Browsers and
+    /// The decimals of the minor unit, by ISO 4217. Pages and emails show all of them. Browsers and
     /// payment providers have other numbers for some currencies, such as forint and króna.
     public int digits() {
         return currency.getDefaultFractionDigits();
     }
 
-    /// An amount as customers of a language read it.
+    /// Formats an amount in minor units for a locale.
     public String format(long amount, Locale language) {
         var shared =
                 FORMATS.computeIfAbsent(Map.entry(currency, language), _ -> formatIn(language));

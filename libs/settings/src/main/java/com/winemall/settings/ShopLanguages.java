@@ -3,9 +3,10 @@ package com.winemall.settings;
 import com.winemall.contracts.Language;
 import java.util.List;
 
-/// The languages that the merchant has chosen. Read them with [ShopSettings#offeredLanguages].
+/// The language settings.
 ///
-/// @param offered the main language first; empty while the languages follow the shop's country
+/// @param offered the offered languages, primary language first; empty to use the defaults for the
+///   shop's country
 public record ShopLanguages(List<Language> offered) implements Section {
 
     public ShopLanguages {

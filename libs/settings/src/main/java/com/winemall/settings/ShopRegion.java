@@ -3,11 +3,12 @@ package com.winemall.settings;
 import java.time.ZoneId;
 import java.util.Currency;
 
-/// Where the shop sells. The zone and the currency are fixed once an order exists.
+/// The regional settings. The time zone and currency cannot change once an order exists.
 ///
-/// @param country of the seller, in two letters (ISO 3166-1)
-/// @param zone in which customers read times, and in which a day ends
-/// @param withdrawalDays for how many days customers can return wine that they have received
+/// @param country the seller's ISO 3166-1 alpha-2 country code
+/// @param zone the time zone for displayed times and day boundaries
+/// @param currency the ISO 4217 currency code
+/// @param withdrawalDays the return period, in days from receipt
 public record ShopRegion(
         String country,
         ZoneId zone,

@@ -10,9 +10,23 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// One version of everything that the merchant decides (ADR 61). Get it from [CurrentSettings].
+/// A versioned snapshot of all shop settings.
 ///
-/// @param version rises with each saved change; 0 for the [InitialSettings]
+/// @param version the version, which increases with each saved change; 0 for the initial settings
+/// @param opening the launch status
+/// @param look the branding
+/// @param merchant the business details
+/// @param region the regional settings
+/// @param texts the legal texts
+/// @param delivery the delivery settings
+/// @param pickup the pick-up settings
+/// @param vat the VAT settings
+/// @param invoices the invoice settings
+/// @param timesToPay the payment windows
+/// @param limits the per-customer limits
+/// @param age the age verification settings
+/// @param languages the language settings
+/// @param paymentMethods the payment method settings
 public record ShopSettings(
         long version,
         Opening opening,
@@ -42,8 +56,8 @@ public record ShopSettings(
         return region.zone();
     }
 
-    /// Returns the languages of pages and mails, the main one first. Until the merchant has chosen,
-    /// they are the language of the shop's country and English.
+    /// Returns the languages of pages and emails, the main one first. Until the merchant has
+    /// chosen, they are the language of the shop's country and English.
     public List<Language> offeredLanguages() {
         // A saved language may have been removed from the build since.
         var chosen = languages.offered().stream().filter(Languages.all()::contains).toList();
@@ -68,7 +82,8 @@ public record ShopSettings(
     /// methods. If it would leave none, the shop's methods apply, so that a later change of the
     /// settings cannot keep its winners from paying.
     ///
-    /// @param ofSale empty if the order has no sale, or its sale has the shop's methods
+    /// @param ofSale the sale's payment methods; empty if the order has no sale, or its sale has
+    ///   the shop's methods
     /// @param hasProvider whether a payment provider is set up
     public Set<PaymentMethod> paymentMethodsFor(
             Set<CustomerGroupId> groups, List<OfferedMethod> ofSale, boolean hasProvider) {

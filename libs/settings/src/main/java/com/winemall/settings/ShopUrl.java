@@ -7,9 +7,9 @@ import java.util.regex.Pattern;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
-/// Where customers reach the shop.
+/// The shop's public URL.
 ///
-/// @param url scheme, host and port, such as `https://shop.example:8443`; empty if not set
+/// @param url the scheme, host and port, such as `https://shop.example:8443`; empty if not set
 @ConfigurationProperties("winemall.shop")
 public record ShopUrl(@DefaultValue("") String url) {
 
@@ -36,7 +36,7 @@ public record ShopUrl(@DefaultValue("") String url) {
         return url.isEmpty() ? Optional.empty() : Optional.of(URI.create(url));
     }
 
-    /// The base of links, without a final slash: the gateway on this machine if not set.
+    /// Returns the base URL for links, without a trailing slash. Defaults to the local gateway.
     public URI base() {
         return configured().orElse(GATEWAY);
     }

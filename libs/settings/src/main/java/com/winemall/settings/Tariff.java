@@ -26,7 +26,7 @@ public final class Tariff {
 
     /// Returns a tariff with one price for all places and any number of bottles.
     ///
-    /// @param countries empty for all countries
+    /// @param countries the destination countries; empty for all countries
     public static Tariff flat(long cost, @Nullable Long freeFrom, List<String> countries) {
         return new Tariff(
                 List.of(
@@ -42,8 +42,8 @@ public final class Tariff {
     /// that contains the place, or empty if the shop does not deliver there. Version 1.0.0 has
     /// saved zones [in conflict][#inConflictWith], of which the first one counts.
     ///
-    /// @param country two letters (ISO 3166-1)
-    /// @param postalCode as it was typed; empty if there is none
+    /// @param country the two-letter country code (ISO 3166-1)
+    /// @param postalCode the postal code as it was typed; empty if there is none
     public Optional<DeliveryZone> zoneAt(String country, String postalCode) {
         var key = PostalCodeFormat.of(country).key(postalCode);
         return parts.stream()

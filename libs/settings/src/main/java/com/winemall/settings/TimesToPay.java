@@ -2,9 +2,12 @@ package com.winemall.settings;
 
 import java.time.Duration;
 
-/// @param paymentWindow how long an accepted order can be paid
-/// @param reservationWindow how long an order can be paid if the customer may be away: the order
-///   was backordered or came from a waitlist, grants an allocation request, or was placed by staff
+/// The payment window settings.
+///
+/// @param paymentWindow the time allowed to pay for an accepted order, as an ISO 8601 duration
+/// @param reservationWindow the time allowed to pay when the customer may be away, as an ISO 8601
+///   duration. Applies to backorders, waitlist orders, granted allocation requests and orders
+///   placed by staff
 public record TimesToPay(
         @Setting(
                         initial = "5m",

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.apache.commons.validator.routines.IBANValidator;
 
-/// How a customer pays an order by transfer. The order's page and its mails both take this from
+/// How a customer pays an order by transfer. The order's page and its emails both take this from
 /// here, so that they cannot differ.
 public record TransferInstructions(BankAccount account, ShopCurrency currency, OrderId order) {
 
@@ -25,7 +25,7 @@ public record TransferInstructions(BankAccount account, ShopCurrency currency, O
     /// Returns the text of the QR code from which a banking app fills in a SEPA transfer
     /// (EPC069-12, version 2). Returns empty unless it is a transfer of euros to an IBAN.
     ///
-    /// @param amount what is left to pay, in minor units
+    /// @param amount the outstanding balance, in minor units
     public Optional<String> epcText(long amount) {
         var iban = BankAccount.electronic(account.number());
         if (!isIn("EUR")

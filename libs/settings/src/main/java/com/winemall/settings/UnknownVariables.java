@@ -4,8 +4,8 @@ import org.springframework.boot.EnvironmentPostProcessor;
 import org.springframework.boot.SpringApplication;
 import org.springframework.core.env.ConfigurableEnvironment;
 
-/// Stops the start if the environment has a `WINEMALL_` variable that nothing reads. Spring would
-/// ignore it, and the operator would believe that it is in force.
+/// Fails startup on an unknown `WINEMALL_` environment variable. Spring would ignore it, and the
+/// operator would believe that it is in force.
 final class UnknownVariables implements EnvironmentPostProcessor {
 
     @Override

@@ -3,9 +3,9 @@ package com.winemall.settings;
 import java.math.BigDecimal;
 import org.jspecify.annotations.Nullable;
 
-/// The tax that all prices include.
+/// The VAT included in all prices.
 ///
-/// @param percent of the net price; null if the merchant has not named a rate
+/// @param percent the VAT rate, as a percentage of the net price; absent if not set
 public record Vat(
         @Setting(max = Vat.PERCENT_MAX, required = true, property = "winemall.shop.vat-percent")
                 @Nullable BigDecimal percent)

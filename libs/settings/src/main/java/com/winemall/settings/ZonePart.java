@@ -7,8 +7,8 @@ import java.util.stream.Stream;
 
 /// One range of a zone's postal codes, or the whole of a zone that has none.
 ///
-/// @param first the [key][PostalCodeFormat#key] of the lowest beginning; empty for all codes
-/// @param last that of the highest one
+/// @param first the [key][PostalCodeFormat#key] of the lowest prefix; empty for all codes
+/// @param last the key of the highest prefix
 record ZonePart(DeliveryZone zone, Set<String> countries, String first, String last) {
 
     /// Sorts after each character of a key.

@@ -3,9 +3,10 @@ package com.winemall.settings;
 import java.math.BigDecimal;
 import org.jspecify.annotations.Nullable;
 
-/// The VAT that the prices include in a [DeliveryZone] (ADR 104).
+/// The VAT included in prices for a delivery zone.
 ///
-/// @param percent of the net price; present only for [Kind#OWN_RATE]
+/// @param kind whether the zone uses the shop's rate, has its own rate or counts as an export
+/// @param percent the VAT rate, as a percentage of the net price; present only for `OWN_RATE`
 public record ZoneVat(Kind kind, @Nullable BigDecimal percent) {
 
     public enum Kind {

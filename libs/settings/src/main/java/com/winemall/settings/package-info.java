@@ -1,5 +1,5 @@
-/// The settings that several services share, and the checks at a start. An application refuses to
-/// start with an invalid or unknown setting, and prints what the operator has to change.
+/// Shared settings and their validation at startup. An application refuses to start with an invalid
+/// or unknown setting, and prints what the operator has to change.
 @NullMarked
 package com.winemall.settings;
 

@@ -11,7 +11,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/// Collects the cells of one sheet while a file is parsed, and refuses the file as soon as they
+/// Collects the cells of one sheet while a file is parsed, and rejects the file as soon as they
 /// would take too much of the heap.
 final class Cells {
 
@@ -39,8 +39,8 @@ final class Cells {
     private final Map<String, String> sharedTexts = new HashMap<>();
     private long heapBytes;
 
-    /// @param row from 0
-    /// @param column from 0
+    /// @param row the 0-based row index
+    /// @param column the 0-based column index
     void put(int row, int column, String raw) {
         var text = raw.isEmpty() || column >= COLUMNS_MAX ? "" : cleaned(raw);
         if (text.isEmpty()) {
@@ -81,7 +81,7 @@ final class Cells {
         return text;
     }
 
-    /// The text is composed (NFC), because macOS may write an accent or a Korean syllable as
+    /// The text is normalised to NFC, because macOS may write an accent or a Korean syllable as
     /// several characters, which would not match the same word from a keyboard.
     private static String cleaned(String raw) {
         var visible = INVISIBLE.matcher(raw).replaceAll("").replace('\u00A0', ' ').strip();

@@ -9,19 +9,17 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springdoc.core.annotations.ParameterObject;
 
-/// The query parameters by which the merchant says how a file is to be read. What is left out is
-/// taken from the last import of a file with the same titles, or else guessed.
+/// The query parameters that map a file's columns. Omitted values come from the last import with
+/// the same headers, or are detected.
 ///
-/// @param titleRow the number of the row with the titles, from 1; 0 if the file has none
-/// @param columns each field with the number of its column, from 1: `name:2,price:5`. Fields that
-///   are not named get no column
+/// @param titleRow the header row number, starting at 1; 0 if the file has none
+/// @param columns the mapping of fields to column numbers, starting at 1: `name:2,price:5`. Omitted
+///   fields are not mapped
 @ParameterObject
 public record ColumnChoice(
-        @Parameter(description = "The row with the titles, from 1; 0 if the file has none")
+        @Parameter(description = "The header row number, starting at 1; 0 if there is none.")
                 @Nullable Integer titleRow,
-        @Parameter(
-                        description =
-                                "Each field with the number of its column, from 1, as in `name:2,price:5`")
+        @Parameter(description = "Maps fields to column numbers, starting at 1: `name:2,price:5`.")
                 @Nullable String columns) {
 
     public static final ColumnChoice NONE = new ColumnChoice(null, null);

@@ -11,9 +11,9 @@ import org.springframework.stereotype.Component;
 /// What an import uses to read a file by the merchant's choice of columns (ADR 63). A service gets
 /// it with `@Import(ColumnChoices.class)`.
 ///
-/// An import has two calls, which both take the file as their body and a [ColumnChoice] as their
-/// query. The first returns [#preview], which the console's `FileImport` shows. The second calls
-/// [#read], stores the rows, and calls [#remember].
+/// An import has two endpoints, which both take the file as their body and a [ColumnChoice] as
+/// their query. The first returns [#preview], which the console's `FileImport` shows. The second
+/// calls [#read], stores the rows, and calls [#remember].
 ///
 /// ```java
 /// static final ImportLayout LAYOUT = ImportLayout.of("customers",

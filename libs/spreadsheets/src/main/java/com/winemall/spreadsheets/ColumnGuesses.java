@@ -13,14 +13,14 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Guesses which row has the titles, and which column has which field. It would rather guess no
-/// column than a wrong one, because the merchant notices a missing column sooner.
+/// Guesses the header row and the column mapping. It would rather guess no column than a wrong one,
+/// because the merchant notices a missing column sooner.
 final class ColumnGuesses {
 
     private static final Pattern PUNCTUATION = Pattern.compile("[^\\p{L}\\p{N}]");
     private static final Pattern DETAILS = Pattern.compile("\\([^)]*\\)|\\[[^]]*]|\\d");
 
-    /// A number or an email address, which is unlikely in a row of titles.
+    /// A number or an email address, which is unlikely in a header row.
     private static final Pattern VALUE = Pattern.compile("[\\d.,% -]+|\\S+@\\S+");
 
     private static final Pattern MEASURE = Pattern.compile("[\\d.,]*\\d ?[A-Za-z]{1,6}");

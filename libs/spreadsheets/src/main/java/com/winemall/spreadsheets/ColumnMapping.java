@@ -17,7 +17,7 @@ public final class ColumnMapping {
         return map(layout, rows, choice, Map.of()).checked();
     }
 
-    /// @param remembered earlier choices of columns, by the fingerprint of their titles
+    /// @param remembered the saved column mappings, by header fingerprint
     static MappedFile map(
             ImportLayout layout,
             List<SpreadsheetReader.Row> rows,

@@ -15,7 +15,8 @@ import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBody;
 
-/// Writes a CSV file (RFC 4180) for spreadsheets.
+/// Writes a CSV file (RFC 4180) for spreadsheets. Escapes formulas to prevent CSV injection. Not
+/// thread-safe.
 public final class CsvWriter {
 
     private static final MediaType CSV = new MediaType("text", "csv", StandardCharsets.UTF_8);
@@ -31,13 +32,13 @@ public final class CsvWriter {
 
     private final Writer out;
 
-    /// @param header the names of the columns, with commas between them
+    /// @param header the comma-separated column names
     public CsvWriter(OutputStream out, String header) throws IOException {
         this.out = new BufferedWriter(new OutputStreamWriter(out, StandardCharsets.UTF_8));
         this.out.write(BYTE_ORDER_MARK + header + LINE_END);
     }
 
-    /// The answer to a request for a file.
+    /// Returns a CSV download response.
     public static ResponseEntity<StreamingResponseBody> download(
             String name, StreamingResponseBody file) {
         return Download.of(name, CSV, file);
@@ -61,7 +62,8 @@ public final class CsvWriter {
         return isGuarded ? cell.substring(1) : cell;
     }
 
-    /// A spreadsheet would run a text that begins like a formula; an apostrophe makes it text.
+    /// Prevents CSV injection: a leading apostrophe stops a spreadsheet from evaluating the cell as
+    /// a formula.
     static String cell(@Nullable Object value) {
         if (value == null) {
             return "";

@@ -6,15 +6,15 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import org.jspecify.annotations.Nullable;
 
-/// Whole days in the shop's zone.
+/// A range of whole days in the shop's time zone.
 ///
-/// @param start of the first day; null for no limit
-/// @param end of the last day, exclusive; null for no limit
+/// @param start the start of the first day; null for no limit
+/// @param end the end of the last day, exclusive; null for no limit
 public record DateRange(@Nullable Instant start, @Nullable Instant end) {
 
     private static final int YEAR_MAX = 9999;
 
-    /// @param until the last day, which counts
+    /// @param until the last day, inclusive
     /// @throws ProblemException `INVALID_REQUEST` if it is before the first
     public static DateRange of(@Nullable LocalDate from, @Nullable LocalDate until, ZoneId zone) {
         if (from != null && until != null && until.isBefore(from)) {
@@ -29,7 +29,7 @@ public record DateRange(@Nullable Instant start, @Nullable Instant end) {
 
     /// Like [#of], for a report whose rows are read in one query.
     ///
-    /// @throws ProblemException `INVALID_REQUEST` also if the days are more than a year
+    /// @throws ProblemException `INVALID_REQUEST` also if the range exceeds a year
     public static DateRange ofAtMostAYear(LocalDate from, LocalDate until, ZoneId zone) {
         var days = of(from, until, zone);
         if (!until.isBefore(from.plusYears(1))) {

@@ -5,8 +5,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 
-/// Tells the encoding of a text file. Programs save CSV in the encoding of the computer's language,
-/// and write its name nowhere.
+/// Detects the character encoding of a text file. Applications save CSV in the system locale's
+/// encoding without declaring it.
 final class Encodings {
 
     /// Excel on Korean Windows saves CSV files in this encoding.

@@ -7,8 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Why a file cannot be imported at all. The problem answer names it in its member `fileFault`, so
-/// that the console can explain it in the reader's language.
+/// Why a file cannot be imported at all. The problem response names it in its member `fileFault`,
+/// so that the console can explain it in the reader's language.
 public interface FileFault {
 
     String name();

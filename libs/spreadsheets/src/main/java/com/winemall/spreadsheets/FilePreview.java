@@ -4,12 +4,14 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// How a file would be read. The console shows it, so that the merchant can choose the columns.
+/// A preview of a file's column mapping.
 ///
-/// @param titleRow the number of the row with the titles, from 1; 0 if the file has none
-/// @param rows the number of rows with text below the titles
-/// @param remembered whether the columns are those that were chosen for an earlier file
-/// @param topRows the first rows, among which the merchant can choose the titles
+/// @param titleRow the header row number, starting at 1; 0 if the file has none
+/// @param rows the number of non-empty rows below the header
+/// @param remembered whether the mapping was reused from an earlier file
+/// @param fields the importable fields
+/// @param columns the file's columns
+/// @param topRows the first rows, from which the header row can be chosen
 public record FilePreview(
         int titleRow,
         int rows,
@@ -57,14 +59,23 @@ public record FilePreview(
                 : text.substring(0, text.offsetByCodePoints(0, EXAMPLE_LENGTH_MAX)) + "…";
     }
 
-    /// @param column from 1; absent if the field has none
+    /// An importable field and its column.
+    ///
+    /// @param name the field name
+    /// @param required whether the field must be mapped
+    /// @param column the column number, starting at 1; absent if unmapped
     public record FileField(String name, boolean required, @Nullable Integer column) {}
 
-    /// @param number from 1
-    /// @param title empty if it has none
-    /// @param examples its first values that differ
+    /// A column of an uploaded file.
+    ///
+    /// @param number the column number, starting at 1
+    /// @param title the column header; empty if there is none
+    /// @param examples the first distinct values
     public record FileColumn(int number, String title, List<String> examples) {}
 
-    /// @param text the beginning of its cells
+    /// A row of an uploaded file.
+    ///
+    /// @param number the row number, starting at 1
+    /// @param text an excerpt of the row's cells
     public record FileRow(int number, String text) {}
 }

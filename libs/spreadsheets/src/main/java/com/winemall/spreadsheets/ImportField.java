@@ -6,12 +6,12 @@ import org.jspecify.annotations.Nullable;
 
 /// A field that an import reads from one column of a file.
 ///
-/// @param name what the HTTP API calls the field. A column with this title is the first guess
+/// @param name the field name in the HTTP API. A column with this title is the first guess
 /// @param titles the usual titles of its column, the best first. Case, accents, blanks and
 ///   punctuation do not count. If no title of a file matches, its titles are compared again without
 ///   digits and without what stands in brackets, so that `Price` also finds `Price (EUR)`
-/// @param shape recognises the field's values, for a column that no title finds; null if only
-///   titles count
+/// @param shape the test that recognises the field's values, for a column that no title finds; null
+///   if only titles count
 public record ImportField(
         String name, boolean isRequired, List<String> titles, @Nullable Shape shape) {
 

@@ -4,9 +4,9 @@ import java.util.List;
 
 /// The fields of one kind of import.
 ///
-/// @param name the key under which choices of columns are remembered, such as `shipments`
-/// @param fields in the order in which the console shows them
-/// @param refusesLostLetters whether a file is refused if a chosen cell has the replacement
+/// @param name the key under which column mappings are saved, such as `shipments`
+/// @param fields the fields, in display order
+/// @param refusesLostLetters whether a file is rejected if a chosen cell has the replacement
 ///   character U+FFFD
 public record ImportLayout(String name, List<ImportField> fields, boolean refusesLostLetters) {
 

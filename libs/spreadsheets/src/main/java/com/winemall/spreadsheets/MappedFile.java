@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.poi.ss.util.CellReference;
 
-/// A file whose columns are chosen. Its rows give the cells of those columns. Only [Row#all],
+/// A file with a column mapping. Its rows give the cells of those columns. Only [Row#all],
 /// [Row#under] and [Row#cells] look into others.
 public final class MappedFile {
 
@@ -23,7 +23,7 @@ public final class MappedFile {
     private final Origin origin;
     private final Map<String, List<Integer>> titledColumns = new HashMap<>();
 
-    /// @param columns of the fields that have one, from 0
+    /// @param columns the 0-based column index of each mapped field
     MappedFile(
             ImportLayout layout, TitledSheet sheet, Map<String, Integer> columns, Origin origin) {
         this.layout = layout;
@@ -32,7 +32,7 @@ public final class MappedFile {
         this.origin = origin;
     }
 
-    /// Returns the rows below the titles that have a text in any chosen column.
+    /// Returns the rows below the header row that have a text in any chosen column.
     public List<Row> rows() {
         return sheet.body().stream()
                 .filter(row -> columns.values().stream().anyMatch(it -> !row.cell(it).isEmpty()))
@@ -129,7 +129,7 @@ public final class MappedFile {
         GUESSED
     }
 
-    /// A row below the titles.
+    /// A row below the header row.
     public final class Row {
 
         private final SpreadsheetReader.Row cells;

@@ -9,19 +9,18 @@ import java.util.zip.GZIPInputStream;
 import org.apache.poi.EncryptedDocumentException;
 import org.apache.poi.poifs.filesystem.FileMagic;
 
-/// The one reader of the files that staff upload (ADR 63). It returns the cells as texts, and
+/// The single parser for files that staff upload (ADR 63). It returns the cells as texts, and
 /// [ColumnChoices] says which column is which field.
 ///
-/// The format is told by the content, never by a name or a media type:
+/// The format is detected from the content, never from a name or a media type:
 ///
 /// - An Excel workbook (`.xlsx`, `.xls`), of which the first sheet with any text is read.
-///   [CellNumbers] says how numbers and dates become texts.
-/// - Text with tabs, semicolons, commas or bars between the cells, in UTF-8, UTF-16, CP949 or
-///   Windows-1252.
+///   [CellNumbers] describes how numbers and dates become strings.
+/// - Text delimited by tabs, semicolons, commas or pipes, in UTF-8, UTF-16, CP949 or Windows-1252.
 /// - Either of them compressed with gzip.
 public final class SpreadsheetReader {
 
-    /// The most rows with text that a file may have.
+    /// The maximum number of non-empty rows in a file.
     public static final int ROWS_MAX = 50_000;
 
     private SpreadsheetReader() {}
@@ -48,7 +47,7 @@ public final class SpreadsheetReader {
     }
 
     /// Returns the content of a file that the console has compressed, and any other file as it is.
-    /// This is for an import that also takes a format which is no spreadsheet.
+    /// This is for an import that also takes a format which is not a spreadsheet.
     ///
     /// @throws ProblemException `INVALID_REQUEST` with a [FileFault] if it cannot be unpacked
     public static byte[] unpacked(byte[] file) {
@@ -71,13 +70,13 @@ public final class SpreadsheetReader {
         }
     }
 
-    /// @param number as a spreadsheet shows it, from 1
-    /// @param cells up to the last one that has a text
+    /// @param number the 1-based row number, as a spreadsheet shows it
+    /// @param cells the cells up to the last non-empty one
     public record Row(int number, List<String> cells) {
 
         /// Returns an empty text if there is no such column.
         ///
-        /// @param column from 0
+        /// @param column the 0-based column index
         public String cell(int column) {
             return column >= 0 && column < cells.size() ? cells.get(column) : "";
         }

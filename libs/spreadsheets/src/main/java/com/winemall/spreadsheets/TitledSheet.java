@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/// The rows of a file, divided into its titles and the rows below them.
+/// The rows of a file, split into the header row and the data rows.
 ///
-/// @param titles has the number 0 and no cells if the file has no titles
+/// @param titles the header row, with number 0 and no cells if the file has none
 /// @param width the number of columns
 record TitledSheet(SpreadsheetReader.Row titles, List<SpreadsheetReader.Row> body, int width) {
 

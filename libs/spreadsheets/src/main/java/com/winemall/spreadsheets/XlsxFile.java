@@ -87,7 +87,7 @@ final class XlsxFile {
         }
     }
 
-    /// Unpacks a part only while it is read, and only up to a size.
+    /// Decompresses a part lazily and up to a size limit, to stop zip bombs.
     private static final class LimitedParts extends ZipFileZipEntrySource {
 
         private int bytesMax = SMALL_PART_BYTES_MAX;
@@ -150,7 +150,8 @@ final class XlsxFile {
         @Override
         public void endRow(int index) {}
 
-        /// @param reference may be left out if the cell follows the previous one
+        /// @param reference the cell reference, which may be left out if the cell follows the
+        ///   previous one
         @Override
         public void cell(
                 @Nullable String reference, @Nullable String text, @Nullable Comment comment) {

@@ -28,7 +28,7 @@ import org.springframework.http.ResponseEntity;
 import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBody;
 
 /// Writes a workbook row by row. Unlike those of a CSV file, its cells have types: a post code
-/// keeps its first 0, and a time can be filtered by month.
+/// keeps its first 0, and a time can be filtered by month. Not thread-safe.
 public final class XlsxWriter {
 
     public static final String TYPE =
@@ -46,12 +46,11 @@ public final class XlsxWriter {
         this.zone = zone;
     }
 
-    /// Returns the answer to a request for a workbook. The workbook is written to a temporary file
-    /// first, so a failure is still answered with a problem document, and a slow download holds
-    /// nothing but that file.
+    /// Returns a workbook download response. The workbook is written to a temporary file first, so
+    /// a failure still produces problem details, and a slow download holds nothing but that file.
     ///
-    /// @param zone of the times that are shown
-    /// @param shopName is written into the properties of the file
+    /// @param zone the time zone for displayed times
+    /// @param shopName the shop name for the file properties
     public static ResponseEntity<StreamingResponseBody> download(
             String name, ZoneId zone, String shopName, Contents contents) {
         try {
@@ -133,7 +132,8 @@ public final class XlsxWriter {
         }
     }
 
-    /// @param width in characters. Excel shows a time or a number that does not fit as `###`
+    /// @param width the column width in characters. Excel shows a time or a number that does not
+    ///   fit as `###`
     public record Column(String title, int width) {}
 
     /// Writes the sheets of a workbook.

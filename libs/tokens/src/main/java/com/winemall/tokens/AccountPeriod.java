@@ -7,12 +7,12 @@ import org.jspecify.annotations.Nullable;
 /// accounts, but can take part in a sale or a campaign with only one of them: the one whose period
 /// includes the opening time.
 ///
-/// @param from null for a person's first account
-/// @param until exclusive; null for a person's latest account
+/// @param from the start of the period; null for a person's first account
+/// @param until the end of the period, exclusive; null for a person's latest account
 public record AccountPeriod(@Nullable Instant from, @Nullable Instant until) {
 
-    /// The names of the claims in an access token. A claim is left out if the period has no limit
-    /// on that side.
+    /// The names of the claims in an access token. A claim is omitted if the period has no limit on
+    /// that side.
     public static final String FROM = "account_from";
 
     public static final String UNTIL = "account_until";

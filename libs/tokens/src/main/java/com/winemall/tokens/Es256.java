@@ -19,14 +19,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Lets Nimbus sign and verify tokens and receipts. It uses BoringSSL through Conscrypt, which is
-/// several times faster than the JDK and needs no warm-up (ADR 77). The provider is not installed
-/// in the JVM, so TLS and all other cryptography stay with the JDK.
+/// ES256 signing and verification of JWTs and receipts with Nimbus. It uses BoringSSL through
+/// Conscrypt, which is several times faster than the JDK and needs no warm-up (ADR 77). The
+/// provider is not installed in the JVM, so TLS and all other cryptography stay with the JDK.
 public final class Es256 {
 
     private static final Logger log = LoggerFactory.getLogger(Es256.class);
 
-    /// It is null if the native library cannot be loaded. The JDK is used then.
+    /// Null if the native library cannot be loaded, in which case the JDK provider is the fallback.
     static final @Nullable Provider NATIVE = load();
 
     private Es256() {}
@@ -75,13 +75,13 @@ public final class Es256 {
         private record ForKey(Key key, JWSVerifier verifier) {}
     }
 
-    /// It is thread-safe. Keep it, because preparing its key takes longer than a signature.
+    /// A thread-safe signer. Reuse it, because preparing the key takes longer than signing.
     public static final class Signer {
 
         private final JWSHeader header;
         private final ECDSASigner signer;
 
-        /// @param key on the curve P-256
+        /// @param key a P-256 private key
         public Signer(String keyId, PrivateKey key) {
             this(new JWSHeader.Builder(JWSAlgorithm.ES256).keyID(keyId).build(), key);
         }
@@ -96,7 +96,7 @@ public final class Es256 {
             signer.getJCAContext().setProvider(NATIVE);
         }
 
-        /// Returns a JWS in its compact form.
+        /// Returns a JWS in compact serialisation.
         public String sign(JWTClaimsSet claims) {
             var jws = new SignedJWT(header, claims);
             try {

@@ -4,12 +4,13 @@ import java.time.Duration;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// The call in which a gateway exchanges an API key for an access token at user-service (ADR 89).
+/// The endpoint at which a gateway exchanges an API key for an access token at user-service (ADR
+/// 89).
 public final class KeyExchange {
 
     public static final String PATH = "/key-tokens";
 
-    /// Tells a key from an access token, and lets scanners for secrets find it.
+    /// Distinguishes an API key from an access token, and lets secret scanners detect it.
     public static final String PREFIX = "wmk_";
 
     public static final Duration TOKEN_LIFETIME = Duration.ofMinutes(15);
@@ -31,7 +32,7 @@ public final class KeyExchange {
         }
     }
 
-    /// @param accessToken null if the key is unknown, revoked or expired
+    /// @param accessToken the JWT; null if the key is unknown, revoked or expired
     public record Answer(@Nullable String accessToken) {
 
         @Override

@@ -5,24 +5,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// Says which access tokens of a member are no longer valid. user-service lists these at
-/// `/revocations` until the tokens have expired.
+/// A JWT denylist entry that identifies a member's revoked access tokens. user-service lists these
+/// at `/revocations` until the tokens have expired.
 ///
-/// A revocation has a limited size, however often its member logs out. Once it has [#LOGINS_MAX]
-/// logins, it also includes all tokens that were issued before the earliest of them ended. Logins
-/// that go on then need a refresh.
+/// A revocation is bounded in size, however often its member logs out. Once it has [#LOGINS_MAX]
+/// sessions, it also includes all tokens that were issued before the earliest of them ended. Active
+/// sessions then need a token refresh.
 ///
 /// @param customerId the subject of the tokens
-/// @param firstVersion tokens that were issued for an earlier version of the member are revoked, as
-///   after a new password, a lost role or the deletion of the account
-/// @param logins those that ended last, the latest first
+/// @param firstVersion the lowest valid member version; tokens for earlier versions are revoked,
+///   for example after a password change, role removal or account deletion
+/// @param logins the most recently ended sessions, latest first
 public record Revocation(String customerId, long firstVersion, List<EndedLogin> logins) {
 
     /// The claim of an access token that has the member's version. A token without it has version
     /// 0.
     public static final String VERSION_CLAIM = "ver";
 
-    /// The claim that has the id of the token's login.
+    /// The session ID claim.
     public static final String LOGIN_CLAIM = "sid";
 
     /// The claim that has `iat` in milliseconds, so that a refresh helps within the same second.
@@ -41,7 +41,7 @@ public record Revocation(String customerId, long firstVersion, List<EndedLogin> 
 
     /// Returns a revocation that includes the tokens of both.
     ///
-    /// @param other of the same member
+    /// @param other another revocation for the same member
     public Revocation and(Revocation other) {
         return new Revocation(
                 customerId,
@@ -49,7 +49,7 @@ public record Revocation(String customerId, long firstVersion, List<EndedLogin> 
                 Stream.concat(logins.stream(), other.logins.stream()).toList());
     }
 
-    /// @param claims of a token of this member
+    /// @param claims the claims of one of this member's tokens
     public boolean includes(Map<String, Object> claims) {
         return number(claims, VERSION_CLAIM) < firstVersion
                 || logins.stream().anyMatch(login -> login.id().equals(claims.get(LOGIN_CLAIM)))

@@ -21,14 +21,14 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.security.oauth2.jwt.Jwt;
 
-/// Remembers each verified token until it expires. To save memory, an entry has only the token's
-/// SHA-256 and the values of its claims.
+/// Caches each verified JWT until it expires. To save memory, an entry has only the token's SHA-256
+/// and the values of its claims.
 final class TokenCache {
 
     private static final long CAPACITY_MIN = 50_000;
     private static final long HEAP_BYTES_PER_TOKEN = 8 * 1024;
 
-    /// A full cache drops one in this many tokens.
+    /// A full cache evicts one in this many tokens.
     private static final int DROPPED_ONE_IN = 100;
 
     private final Interner<Shared> shared = Interner.newWeakInterner();
@@ -36,8 +36,8 @@ final class TokenCache {
     private final long capacity;
     private final Clock clock;
 
-    /// The capacity grows with the heap, so an instance that is sized for a larger crowd remembers
-    /// more tokens.
+    /// The capacity grows with the heap, so an instance that is sized for more users caches more
+    /// tokens.
     TokenCache(Clock clock) {
         this(
                 Math.max(CAPACITY_MIN, Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_TOKEN),
@@ -66,7 +66,7 @@ final class TokenCache {
                 : null;
     }
 
-    /// @param token verified, and with an expiry
+    /// @param token a verified JWT with an expiry
     void put(Jwt token) {
         if (size() >= capacity) {
             dropOldest();

@@ -38,8 +38,8 @@ import org.springframework.security.oauth2.jwt.JwtIssuerValidator;
 import org.springframework.security.oauth2.jwt.JwtTimestampValidator;
 import org.springframework.security.oauth2.jwt.NimbusJwtDecoder;
 
-/// Verifies access tokens. Verified tokens are cached, and user-service's public keys stay in use
-/// while user-service is down.
+/// Verifies JWT access tokens. Verified tokens are cached, and user-service's public keys (JWKS)
+/// stay in use while user-service is down. This class is thread-safe.
 public final class TokenDecoder implements JwtDecoder {
 
     public static final String ISSUER = "winemall";
@@ -61,7 +61,7 @@ public final class TokenDecoder implements JwtDecoder {
     /// than any outage, because no token could be verified without keys.
     private static final Duration KEY_OUTAGE_MAX = Duration.ofDays(30);
 
-    /// A key is used for this long after the source of the keys has returned it.
+    /// How long a key from the JWK source is cached.
     private static final Duration RECENT_KEY_TIME = Duration.ofSeconds(10);
 
     private final Cache<String, List<Key>> recentKeys =
@@ -70,9 +70,9 @@ public final class TokenDecoder implements JwtDecoder {
     private final JwtDecoder verifierWithRecentKeys;
     private final TokenCache verified;
 
-    /// Fetches the keys when it needs them.
+    /// Creates a decoder that fetches keys lazily.
     ///
-    /// @param keys addresses of user-service's public keys; the first that responds is used
+    /// @param keys the JWKS URLs of user-service, in failover order
     public TokenDecoder(List<URI> keys, Clock clock) {
         this(publishedKeys(keys), clock);
     }
@@ -99,7 +99,7 @@ public final class TokenDecoder implements JwtDecoder {
 
     /// Verifies a token without fetching keys, so an event loop may call it.
     ///
-    /// @return null if the token is invalid or its key is not at hand; [#decode] then tells which
+    /// @return null if the token is invalid or its key is not cached; [#decode] then tells which
     public @Nullable Jwt decodeAtOnce(String token) {
         try {
             return decodeWith(verifierWithRecentKeys, token);
@@ -134,13 +134,14 @@ public final class TokenDecoder implements JwtDecoder {
         return keys == null ? List.of() : keys;
     }
 
-    /// The name includes the algorithm, so that a key is never used with another one.
+    /// The name includes the algorithm, to prevent algorithm confusion.
     private static String nameOfKey(JWSHeader header) {
         return header.getAlgorithm() + " " + header.getKeyID();
     }
 
-    /// A token is accepted only in plain base64url, because it is cached and is passed on in calls
-    /// that many customers share. The signature covers the spelling of the parts before it.
+    /// A token is accepted only in plain base64url, because it is cached and is passed on in
+    /// requests that many customers share. The signature covers the encoding of the parts before
+    /// it.
     static boolean isWellFormed(String token) {
         if (token.length() > LENGTH_MAX) {
             return false;
@@ -211,7 +212,7 @@ public final class TokenDecoder implements JwtDecoder {
                     log.atInfo()
                             .addKeyValue("address", address)
                             .addKeyValue("reason", e.toString())
-                            .log("public keys not fetched; trying the next address");
+                            .log("JWKS fetch failed; trying the next address");
                 }
             }
             return retriever.retrieveResource(addresses.getLast().toURL());

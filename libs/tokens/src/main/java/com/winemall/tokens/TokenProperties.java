@@ -6,8 +6,7 @@ import java.util.List;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.validation.annotation.Validated;
 
-/// @param keys where user-service publishes its public keys; of several addresses, the first that
-///   responds
+/// @param keys the JWKS URLs of user-service, in failover order
 @Validated
 @ConfigurationProperties("winemall.tokens")
 public record TokenProperties(@NotEmpty List<URI> keys) {}

@@ -1,4 +1,4 @@
-/// Verifies access tokens, in the gateway and in each service.
+/// Verifies JWT access tokens, in the gateway and in each service.
 @NullMarked
 package com.winemall.tokens;
 

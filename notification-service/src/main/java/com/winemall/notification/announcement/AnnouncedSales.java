@@ -104,9 +104,9 @@ class AnnouncedSales {
     /// @param moves how often the times of the sale had changed when it was listed
     record Listed(SaleId id, int moves) {}
 
-    /// @param content has the sale as it was last seen
+    /// @param content the email content, with the sale as last seen
     /// @param moves how often the times of the sale have changed
-    /// @param checked false if mails may have left since they were last compared with the sale
+    /// @param checked false if emails may have been sent since the last comparison with the sale
     record Followed(NoticeMail.Announcement content, int moves, boolean checked) {
 
         AnnouncedSale sale() {

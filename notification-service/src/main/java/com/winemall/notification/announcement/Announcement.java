@@ -137,7 +137,7 @@ public final class Announcement extends EntityWithAssignedId<UUID> {
 
     /// Records a step of the sending.
     ///
-    /// @param nextStep when to go on if there is more to do
+    /// @param nextStep the time of the next step, if work remains
     void advance(Progress next, Instant nextStep) {
         content = next.content() == null ? null : JSON.writeValueAsString(next.content());
         writtenUntil = next.writtenUntil();
@@ -168,7 +168,7 @@ public final class Announcement extends EntityWithAssignedId<UUID> {
         NOTHING_TO_ANNOUNCE
     }
 
-    /// @param content of the mails that are written so far
+    /// @param content the content of the emails created so far
     /// @param writtenUntil the id of the last customer whose mail is written
     record Progress(
             NoticeMail.@Nullable Announcement content,

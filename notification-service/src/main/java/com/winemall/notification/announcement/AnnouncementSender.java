@@ -132,7 +132,7 @@ class AnnouncementSender extends LeasedJob<AnnouncementId> {
         });
     }
 
-    /// @param content null if there is nothing to announce any more
+    /// @param content the email content, or null if there is nothing to announce any more
     private void advance(Announcement locked, NoticeMail.@Nullable Announcement content) {
         var before = locked.status();
         if (content == null || before == Status.STOPPED) {

@@ -32,7 +32,7 @@ class Audience {
 
     /// Returns the next customers in the order of their ids.
     ///
-    /// @param after null for the first ones
+    /// @param after the keyset cursor, or null for the first page
     List<CustomerId> next(@Nullable UUID group, @Nullable UUID after, int max) {
         return jdbc.sql(
                         """

@@ -20,12 +20,13 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// What the merchant has written and chosen. It is about either a sale or some wines.
+/// The content and audience of an announcement about either a sale or products.
 ///
-/// @param subject by the codes of its languages, as is the message
-/// @param eventId of a release or an allocation
-/// @param productIds of wines on the shelf
-/// @param groupId of the customers who get it; absent for all customers
+/// @param subject the email subject, by language code
+/// @param message the message text, by language code
+/// @param eventId the ID of the release or allocation to announce
+/// @param productIds the IDs of the catalogue products to announce
+/// @param groupId the ID of the recipient customer group; absent for all customers
 @Schema(name = "AnnouncementDraft")
 record Draft(
         @NotNull @Schema(implementation = Subject.class) @JsonInclude(content = NON_NULL)
@@ -107,11 +108,19 @@ record Draft(
 
     // These records only describe the two maps to OpenAPI, with the languages that every shop has.
 
+    /// An announcement's subject in each language.
+    ///
+    /// @param ko the subject in Korean
+    /// @param en the subject in English
     @Schema(name = "AnnouncementSubject")
     record Subject(
             @Nullable @Size(max = SUBJECT_MAX) String ko,
             @Nullable @Size(max = SUBJECT_MAX) String en) {}
 
+    /// An announcement's message in each language.
+    ///
+    /// @param ko the message in Korean
+    /// @param en the message in English
     @Schema(name = "AnnouncementMessage")
     record Words(
             @Nullable @Size(max = MESSAGE_MAX) String ko,

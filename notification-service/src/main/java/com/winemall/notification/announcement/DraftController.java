@@ -84,9 +84,7 @@ class DraftController {
         this.url = url;
     }
 
-    @Operation(
-            summary = "List the announcements",
-            description = "The newest announcement comes first.")
+    @Operation(summary = "List announcements", description = "Returns announcements, newest first.")
     @RolesAllowed("ADMIN")
     @GetMapping
     PageOf<AnnouncementView> list(@Valid Paging paging) {
@@ -98,12 +96,12 @@ class DraftController {
         return PageOf.of(newest, paging, announcements::count).map(Announcement::view);
     }
 
+    /// @param id the announcement ID
     @Operation(
-            summary = "Get an announcement",
+            summary = "Retrieve an announcement",
             description =
                     """
-                    The answer has the fields of the draft, its `status`, and the numbers of its
-                    mails that are `sent` and `waiting`.
+                    Returns the content, `status`, and the counts of `sent` and `waiting` emails.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes("404 NOT_FOUND")
@@ -113,18 +111,18 @@ class DraftController {
     }
 
     @Operation(
-            summary = "Write the draft of an announcement",
+            summary = "Create an announcement",
             description =
                     """
-                    A draft needs either `eventId` or up to 6 `productIds`. The subject has up to
-                    100 characters and the message up to 2,000, each in at least one language.
-                    Without `groupId` it is for all customers. It goes only to those who consent to
-                    advertising when their mail is sent.
+                    Creates a draft for either an `eventId` or up to 6 `productIds`. The subject (up
+                    to 100 characters) and message (up to 2,000) are required in at least one
+                    language. Without `groupId`, it targets all customers. Only customers with
+                    marketing consent at send time receive it.
 
-                    Here and in the other calls about announcements, `NOTHING_TO_ANNOUNCE` means
-                    that the sale is unknown, over or sold out, or that none of the wines can be
-                    ordered from the shelf. The answer is 503 if the service of the sale or the
-                    wines is down.
+                    On all announcement endpoints, `NOTHING_TO_ANNOUNCE` means that the sale is
+                    unknown, ended or sold out, or that none of the products can be ordered from the
+                    catalogue. Returns 503 if the service that owns the sale or products is
+                    unavailable.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes("409 NOTHING_TO_ANNOUNCE")
@@ -150,10 +148,10 @@ class DraftController {
                 });
     }
 
+    /// @param id the announcement ID
     @Operation(
-            summary = "Replace the draft of an announcement",
-            description =
-                    "The body is that of `POST /api/announcements`. Only a draft can be replaced.")
+            summary = "Update an announcement",
+            description = "Replaces a draft. Takes the same body as `POST /api/announcements`.")
     @RolesAllowed("ADMIN")
     @ProblemCodes({"404 NOT_FOUND", "409 ANNOUNCEMENT_NOT_DRAFT", "409 NOTHING_TO_ANNOUNCE"})
     @PutMapping("/{id}")
@@ -166,9 +164,8 @@ class DraftController {
         });
     }
 
-    @Operation(
-            summary = "Delete the draft of an announcement",
-            description = "Only a draft can be deleted.")
+    /// @param id the announcement ID
+    @Operation(summary = "Delete an announcement", description = "Only a draft can be deleted.")
     @RolesAllowed("ADMIN")
     @ProblemCodes({"404 NOT_FOUND", "409 ANNOUNCEMENT_NOT_DRAFT"})
     @DeleteMapping("/{id}")
@@ -178,9 +175,16 @@ class DraftController {
     }
 
     /// Once the sending has begun, this shows the mail that the customers got.
+    ///
+    /// @param id the announcement ID
+    /// @param language the email language: `KO`, `EN` or an additional shop language
     @Operation(
-            summary = "Get the mail of an announcement",
-            description = "`language` is `KO`, `EN` or any further language of the shop.")
+            summary = "Preview an announcement",
+            description =
+                    """
+                    Returns the rendered email. Once sending has started, this is the email that
+                    customers received.
+                    """)
     @RolesAllowed("ADMIN")
     @ProblemCodes({"404 NOT_FOUND", "409 NOTHING_TO_ANNOUNCE"})
     @GetMapping("/{id}/preview")
@@ -193,9 +197,12 @@ class DraftController {
     /// The console shows this document in a frame, because its own Content-Security-Policy forbids
     /// the inline styles of mails. The sandbox allows no scripts or forms. It keeps the shop's
     /// origin, because the gateway refuses the pictures of a document whose origin is `null`.
+    ///
+    /// @param id the announcement ID
+    /// @param language the email language: `KO`, `EN` or an additional shop language
     @Operation(
-            summary = "Get the mail of an announcement as an HTML document",
-            description = "`language` is `KO`, `EN` or any further language of the shop.")
+            summary = "Preview an announcement as HTML",
+            description = "Returns the rendered email as an HTML document.")
     @RolesAllowed("ADMIN")
     @ProblemCodes({"404 NOT_FOUND", "409 NOTHING_TO_ANNOUNCE"})
     @GetMapping("/{id}/mail")
@@ -217,9 +224,10 @@ class DraftController {
                 .body(texts.preview(content(id), RequestedLanguage.of(language)).html());
     }
 
+    /// @param id the announcement ID
     @Operation(
-            summary = "Send an announcement to one address as a test",
-            description = "The mail goes only to `address`, in the given language.")
+            summary = "Send a test announcement",
+            description = "Sends the email only to `address`, in the given language.")
     @RolesAllowed("ADMIN")
     @ProblemCodes({"404 NOT_FOUND", "409 NOTHING_TO_ANNOUNCE"})
     @PostMapping("/{id}/tests")
@@ -268,6 +276,10 @@ class DraftController {
         return new ProblemException(CommonProblem.NOT_FOUND, "There is no announcement " + id);
     }
 
+    /// A request to send a test email.
+    ///
+    /// @param address the recipient's email address
+    /// @param language the email language: `KO`, `EN` or an additional shop language
     record NewAnnouncementTest(
             @NotBlank @Email @Size(max = 254) String address,
             @NotNull @Schema(allowableValues = {"KO", "EN"}) String language) {}

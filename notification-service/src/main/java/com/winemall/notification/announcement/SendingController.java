@@ -63,13 +63,15 @@ class SendingController {
         this.clock = clock;
     }
 
+    /// @param id the announcement ID
+    /// @param sendAt the planned send time; defaults to now
     @Operation(
-            summary = "Find out who would get an announcement, and how long that would take",
+            summary = "Estimate an announcement's audience and duration",
             description =
                     """
-                    `lastAt` is the estimated time of the last mail, and takes waiting mails and
-                    earlier announcements into account. `late` is true if it is after `opensAt`, the
-                    first opening of the release.
+                    `lastAt` is the estimated time of the last email, allowing for queued emails and
+                    earlier announcements. `late` is true if that is after `opensAt`, the release's
+                    earliest opening.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes({"404 NOT_FOUND", "409 NOTHING_TO_ANNOUNCE"})
@@ -82,14 +84,15 @@ class SendingController {
     }
 
     /// A request that is repeated after the sending has begun changes nothing.
+    ///
+    /// @param id the announcement ID
     @Operation(
-            summary = "Send an announcement now or later",
+            summary = "Send or schedule an announcement",
             description =
                     """
-                    The announcement is sent at `sendAt`, or now if that time is absent or has
-                    passed. A time after the end of the sale gets 400. Once the sending has begun,
-                    the call changes nothing. An announcement that was stopped gets
-                    `ANNOUNCEMENT_NOT_DRAFT`.
+                    Sends the announcement at `sendAt`, or immediately if that is omitted or in the
+                    past. Has no effect once sending has started. Returns 400 for a time after the
+                    sale ends, and `ANNOUNCEMENT_NOT_DRAFT` for a stopped announcement.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes({
@@ -121,12 +124,13 @@ class SendingController {
     }
 
     /// An announcement that has not begun becomes a draft again.
+    ///
+    /// @param id the announcement ID
     @Operation(
             summary = "Stop an announcement",
             description =
                     """
-                    A scheduled announcement becomes a draft again, and one that is being sent
-                    stops.
+                    Reverts a scheduled announcement to a draft, or stops one that is being sent.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes("404 NOT_FOUND")
@@ -187,7 +191,9 @@ class SendingController {
         return announcements.findOneById(id).orElseThrow(() -> notFound(id));
     }
 
-    /// @param sendAt absent for now
+    /// A request to send or schedule an announcement.
+    ///
+    /// @param sendAt the send time; omit to send immediately
     @Schema(name = "AnnouncementSending")
     record Sending(@Nullable Instant sendAt) implements StrictBody {}
 }

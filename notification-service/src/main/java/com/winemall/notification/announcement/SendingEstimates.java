@@ -72,14 +72,16 @@ class SendingEstimates {
         return one.isAfter(other) ? one : other;
     }
 
-    /// @param recipients the customers who would get it now
-    /// @param leftOut the customers of the group who have not agreed to advertising, or whose
-    ///   address is suppressed
-    /// @param perSecond the mails that the shop sends in a second
-    /// @param seconds how long the mails of this announcement take at that rate
-    /// @param lastAt when the last one is sent
-    /// @param opensAt present if the announcement is about a release
-    /// @param late true if the last mail is sent after the release has opened
+    /// The estimated audience and sending time of an announcement.
+    ///
+    /// @param recipients the number of customers who would receive it now
+    /// @param leftOut the number of customers excluded for lack of marketing consent or a
+    ///   suppressed address
+    /// @param perSecond the sending rate, in emails per second
+    /// @param seconds the sending duration at that rate, in seconds
+    /// @param lastAt when the last email would be sent
+    /// @param opensAt when the announced release opens; present only for a release
+    /// @param late whether the last email would be sent after the release opens
     @Schema(name = "AnnouncementEstimate")
     record Estimate(
             int recipients,

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /// A bounce or complaint.
 ///
 /// @param detail the provider's reason, without addresses
-/// @param mail absent if SES did not repeat the mail's tags
+/// @param mail the email ID, or null if SES did not echo the email's tags
 record MailFeedback(Kind kind, List<String> addresses, String detail, @Nullable MailId mail) {
 
     MailFeedback {

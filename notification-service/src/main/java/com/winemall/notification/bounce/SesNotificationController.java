@@ -38,13 +38,13 @@ class SesNotificationController {
 
     /// SNS sends its JSON as `text/plain`.
     @Operation(
-            summary = "Receive Amazon's signed report of a bounce or a complaint",
+            summary = "Receive an Amazon SES bounce or complaint",
             description =
                     """
-                    The request has no token. Amazon SNS has to have signed the message within the
-                    last two hours, for one of the topics in `winemall.mail.feedback.topics`. A
-                    permanent bounce or a complaint suppresses the address. A refused message
-                    changes nothing. After a 503, SNS delivers it again.
+                    Authenticated by an Amazon SNS signature instead of a token. The message must
+                    have been signed within the last two hours, for a topic in
+                    `winemall.mail.feedback.topics`. A permanent bounce or a complaint suppresses
+                    the address. A rejected message has no effect. SNS retries after a 503.
                     """)
     @PermitAll
     @ProblemCodes({

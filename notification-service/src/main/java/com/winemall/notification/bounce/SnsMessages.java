@@ -209,8 +209,8 @@ class SnsMessages {
         }
     }
 
-    /// @param topics ARNs of the SNS topics whose messages are accepted
-    /// @param endpoint address of the simulator that stands in for SNS in the local mall
+    /// @param topics the ARNs of the accepted SNS topics
+    /// @param endpoint the URL of the SNS simulator for local runs
     @ConfigurationProperties("winemall.mail.feedback")
     record FeedbackSettings(@DefaultValue List<String> topics, @Nullable URI endpoint) {
 

@@ -61,10 +61,15 @@ class SuppressionController {
     }
 
     /// The newest first.
+    ///
+    /// @param address the email address to filter by
+    /// @param inForce true for active suppressions only, false for lifted ones only
     @Operation(
-            summary = "List the addresses that get no mails",
+            summary = "List email suppressions",
             description =
-                    "The newest suppression comes first. Its `cause` is `BOUNCE` or `COMPLAINT`.")
+                    """
+                    Returns addresses suppressed after a `BOUNCE` or `COMPLAINT`, newest first.
+                    """)
     @RolesAllowed("SUPPORT")
     @GetMapping
     PageOf<Suppression> list(
@@ -96,12 +101,14 @@ class SuppressionController {
     }
 
     /// Lifting does not send the mails that were suppressed before. An operator can resend them.
+    ///
+    /// @param id the suppression ID
     @Operation(
-            summary = "Send mails to a suppressed address again",
+            summary = "Lift an email suppression",
             description =
                     """
-                    The suppression stays in the list, with the `reason` and the member of staff who
-                    has lifted it.
+                    Allows emails to the address again. The entry remains listed, with the `reason`
+                    and the staff member who lifted it.
                     """)
     @RolesAllowed("SUPPORT")
     @ProblemCodes({"404 NOT_FOUND", "409 ALREADY_LIFTED"})
@@ -135,11 +142,23 @@ class SuppressionController {
         return suppression;
     }
 
+    /// A request to lift a suppression.
+    ///
+    /// @param reason why the suppression is lifted
     @Schema(name = "Lift")
     record Reason(@NotBlank @Size(max = 500) String reason) {}
 
-    /// @param notificationId the mail that bounced, if SES reported it
-    /// @param liftedAt absent while the suppression is in force
+    /// An entry in the email suppression list.
+    ///
+    /// @param id the suppression ID
+    /// @param address the suppressed email address
+    /// @param cause why the address was suppressed
+    /// @param detail the details reported by the email provider
+    /// @param notificationId the ID of the bounced email, if SES reported it
+    /// @param since when the suppression began
+    /// @param liftedAt when the suppression was lifted; absent while it is active
+    /// @param liftedBy the staff member who lifted it
+    /// @param liftedReason why it was lifted
     record Suppression(
             UUID id,
             String address,

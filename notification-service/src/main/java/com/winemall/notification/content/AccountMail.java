@@ -6,12 +6,12 @@ import java.time.Instant;
 /// Mails about a member's account, and about their consent to advertising.
 public sealed interface AccountMail extends MailContent {
 
-    /// @param token of the link that confirms the address
+    /// @param token the token of the link that confirms the address
     record EmailConfirmation(String token) implements AccountMail, WithLink {}
 
     /// Goes to the old address when a member asks to change it.
     ///
-    /// @param hint of the new address
+    /// @param hint a hint at the new address
     record EmailChange(String hint) implements AccountMail {
 
         /// Shortens the new address to a hint. The hint is enough to recognise the address, but too
@@ -21,16 +21,16 @@ public sealed interface AccountMail extends MailContent {
         }
     }
 
-    /// @param token of the link that sets a new password
+    /// @param token the token of the link that sets a new password
     record PasswordReset(String token) implements AccountMail, WithLink {}
 
     /// Warns the member, in case a stranger has added the passkey.
     record PasskeyAdded(Instant addedAt) implements AccountMail {}
 
-    /// @param token of the link that accepts it
+    /// @param token the token of the link that accepts it
     record StaffInvitation(String token) implements AccountMail, WithLink {}
 
-    /// @param token of the link that claims an imported account
+    /// @param token the token of the link that claims an imported account
     record AccountClaim(String token) implements AccountMail, WithLink {}
 
     /// An [AccountClaim] that goes to a whole group, and so waits for more urgent mails.

@@ -27,13 +27,13 @@ public sealed interface FulfilmentMail extends MailContent.AboutOrder {
     }
 
     /// @param byStaff true if staff changed the address, false if the customer did
-    /// @param deliveryAddress absent if the mail must not show it
+    /// @param deliveryAddress the new address, or null if the email must not show it
     record AddressChanged(OrderId orderId, boolean byStaff, @Nullable String deliveryAddress)
             implements FulfilmentMail {}
 
     record ShipmentWithdrawn(OrderId orderId) implements FulfilmentMail {}
 
-    /// @param code shown by the customer to collect the order
+    /// @param code the pick-up code
     /// @param reminder whether this is the second mail about it
     /// @param extended whether an earlier mail had an earlier deadline
     record OrderReady(
@@ -67,7 +67,7 @@ public sealed interface FulfilmentMail extends MailContent.AboutOrder {
     /// Confirms the receipt of a withdrawal with its content, date and time. Article 11a of
     /// Directive 2011/83/EU demands this of a shop that takes withdrawals on its pages.
     ///
-    /// @param fault what the customer says is wrong with the wine; absent for a change of mind
+    /// @param fault the reported defect, or null for a change of mind
     record WithdrawalConfirmed(
             OrderId orderId, Line line, Instant requestedAt, @Nullable ReturnReason fault)
             implements FulfilmentMail {}

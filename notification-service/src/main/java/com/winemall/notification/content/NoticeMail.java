@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// Mails that tell a customer of a wine that is on sale, or soon will be.
 public sealed interface NoticeMail extends MailContent {
 
-    /// @param available units for sale when the product came back into stock
+    /// @param available the number of units for sale when the product came back into stock
     record Restock(ProductId productId, LocalizedText title, int available) implements NoticeMail {}
 
     /// A release is about to open to the customer.
@@ -23,9 +23,10 @@ public sealed interface NoticeMail extends MailContent {
     /// @param moved true if the customer was told another time before
     /// @param requested true if the customer asked for this reminder, and false if the customer has
     ///   a restock notice for the wine
-    /// @param otherWines of the offer; `wine` is its first, or that of the restock notice
-    /// @param offerName absent for a sale of one wine
-    /// @param entriesUntil absent unless it is a ballot
+    /// @param otherWines the offer's other wines; `wine` is its first, or the one with the
+    ///   back-in-stock subscription
+    /// @param offerName the offer name; absent for a sale of one wine
+    /// @param entriesUntil the entry deadline; absent unless it is a ballot
     record ReleaseReminder(
             SaleId releaseId,
             ShownWine wine,
@@ -51,8 +52,8 @@ public sealed interface NoticeMail extends MailContent {
 
     /// The merchant's advertising. It goes only to customers who have agreed to it.
     ///
-    /// @param sale absent if the announcement is about wines on the shelf
-    /// @param story of the sale, if it has one
+    /// @param sale the announced sale, or null for catalogue products
+    /// @param story the sale's description, if any
     /// @param test true if it goes to an address that staff have named
     record Announcement(
             LocalizedText subject,
@@ -77,11 +78,12 @@ public sealed interface NoticeMail extends MailContent {
         }
 
         /// @param release true for a release, false for an allocation
-        /// @param opensToAllAt absent unless some customers can enter earlier, at `opensAt`
+        /// @param opensToAllAt the general opening time; absent unless some customers can enter
+        ///   earlier, at `opensAt`
         /// @param lotteryFrom when the first lottery begins to take entries; absent if that is only
         ///   a moment before the opening
-        /// @param offerName absent for a sale of one wine
-        /// @param entriesUntil absent unless it is a ballot
+        /// @param offerName the offer name; absent for a sale of one wine
+        /// @param entriesUntil the entry deadline; absent unless it is a ballot
         public record AnnouncedSale(
                 SaleId id,
                 boolean release,
@@ -111,7 +113,7 @@ public sealed interface NoticeMail extends MailContent {
     /// A wine with its picture and its price.
     ///
     /// @param packSize the bottles in one unit; absent for single bottles
-    /// @param supply absent unless the wine is in a release or a ballot
+    /// @param supply the supply on offer; absent unless the wine is in a release or a ballot
     record ShownWine(
             ProductId productId,
             LocalizedText title,

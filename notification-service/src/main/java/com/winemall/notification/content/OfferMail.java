@@ -37,7 +37,7 @@ public sealed interface OfferMail extends MailContent {
             String name, @Nullable String message, @Nullable LocalizedText wine, boolean othersStay)
             implements AboutOffer {}
 
-    /// @param path of the page that shows the place
+    /// @param path the path of the page that shows the queue position
     /// @param forCoupon true if the queue is for a coupon, false if it is for wine
     record QueueJoined(
             String name,
@@ -55,7 +55,7 @@ public sealed interface OfferMail extends MailContent {
 
     /// A customer on a campaign's waitlist got a coupon.
     ///
-    /// @param validUntil exclusive
+    /// @param validUntil the expiry time, exclusive
     record CouponArrived(String campaignName, CouponCode couponCode, Instant validUntil)
             implements OfferMail {}
 
@@ -86,7 +86,7 @@ public sealed interface OfferMail extends MailContent {
         }
     }
 
-    /// @param quantity 0 if the customer can only request bottles
+    /// @param quantity the allocated quantity; 0 if the customer can only request bottles
     /// @param unitMl the millilitres in one unit, for the price per litre
     record Share(
             ProductId productId,
@@ -128,7 +128,7 @@ public sealed interface OfferMail extends MailContent {
 
     record AllocationWithdrawn(String name, @Nullable LocalizedText wine) implements AboutOffer {}
 
-    /// @param path of the ballot's page
+    /// @param path the path of the ballot page
     /// @param receipt a compact JWS of the entry
     record BallotEntered(
             String name,
@@ -142,15 +142,15 @@ public sealed interface OfferMail extends MailContent {
 
     record EnteredItem(@Nullable LocalizedText wine, Quantity units) {}
 
-    /// @param path of the ballot's page
+    /// @param path the path of the ballot page
     record BallotEntryWithdrawn(String name, String path, Instant at) implements OfferMail {}
 
-    /// @param path of the ballot's page
+    /// @param path the path of the ballot page
     /// @param receipt a compact JWS of `listHash`
     record BallotListed(String name, String path, String listHash, Instant drawAt, String receipt)
             implements OfferMail {}
 
-    /// @param path of the ballot's page
+    /// @param path the path of the ballot page
     /// @param until when the last unpaid bottles go to the next lots
     record BallotLost(
             String name, String path, Instant until, boolean excluded, @Nullable LocalizedText wine)

@@ -93,7 +93,7 @@ public sealed interface OrderMail extends MailContent.AboutOrder {
     /// could contain a link.
     ///
     /// @param notCollectedBy the pick-up deadline, if the customer missed it
-    /// @param message what staff wrote for the customer
+    /// @param message the staff message to the customer
     record OrderCanceled(
             OrderId orderId,
             CancelReason reason,
@@ -107,7 +107,7 @@ public sealed interface OrderMail extends MailContent.AboutOrder {
     ///
     /// @param outOfStock whether the last bottles went before the replacement could reserve them
     /// @param notCollectedBy the pick-up deadline, if the customer missed it
-    /// @param message what staff wrote for the customer
+    /// @param message the staff message to the customer
     record ReplacementCanceled(
             OrderId orderId,
             boolean outOfStock,
@@ -115,7 +115,7 @@ public sealed interface OrderMail extends MailContent.AboutOrder {
             @Nullable String message)
             implements OrderMail {}
 
-    /// @param paymentDueAt absent if the customer had not been told it
+    /// @param paymentDueAt the payment deadline, or null if the customer was never told it
     record OrderTimedOut(OrderId orderId, @Nullable Instant paymentDueAt) implements OrderMail {}
 
     /// It names no amount, because that changes with the delivery, the box and cancelled bottles
@@ -130,8 +130,8 @@ public sealed interface OrderMail extends MailContent.AboutOrder {
     /// Says how to pay at pick-up or by transfer. The template takes the bank account from the
     /// settings.
     ///
-    /// @param code absent for a transfer, as are the particulars of the store
-    /// @param lines absent in mails that version 1.0.0 has stored
+    /// @param code the pick-up code; null for a transfer, as are the store details
+    /// @param lines the order lines; null in emails stored by version 1.0.0
     record PaymentInstructions(
             OrderId orderId,
             boolean byTransfer,
@@ -152,11 +152,11 @@ public sealed interface OrderMail extends MailContent.AboutOrder {
 
     /// Replaces all earlier requests to pay an order.
     ///
-    /// @param amount absent if nothing is left to pay
-    /// @param paymentDueAt absent for a paid order that lacks money
-    /// @param code to show at the counter, if the order has one
-    /// @param newAccount present if the account has changed. It takes the place of that in the
-    ///   settings, whose read model in this service may still be the old one.
+    /// @param amount the amount due; absent if nothing is left to pay
+    /// @param paymentDueAt the payment deadline; null for a paid order with a balance due
+    /// @param code the pick-up code, if any
+    /// @param newAccount the new bank account, if it changed. It overrides the settings, whose read
+    ///   model in this service may be stale
     record PaymentRequestRevised(
             OrderId orderId,
             PaymentMethod way,
@@ -186,9 +186,9 @@ public sealed interface OrderMail extends MailContent.AboutOrder {
 
     /// It does not name the store, because that can change while the reminder waits.
     ///
-    /// @param code absent for a transfer
-    /// @param amount what is left to transfer, which `OrderReminders` keeps up to date; absent for
-    ///   a payment at pick-up, and in mails that version 1.0.0 has stored
+    /// @param code the pick-up code; absent for a transfer
+    /// @param amount the balance to transfer, kept current by `OrderReminders`; null for payment at
+    ///   pick-up and in emails stored by version 1.0.0
     record OfflinePaymentReminder(
             OrderId orderId,
             boolean byTransfer,
@@ -205,8 +205,8 @@ public sealed interface OrderMail extends MailContent.AboutOrder {
 
     /// Staff have received an unexpected amount, given money back, or withdrawn an entry.
     ///
-    /// @param missing what the customer still has to pay, if anything
-    /// @param surplus what the shop still has to give back, if anything
+    /// @param missing the balance due, if any
+    /// @param surplus the overpayment to refund, if any
     /// @param movedTo the new order that the money pays for, if it came too late for this one
     record MoneyRecorded(
             OrderId orderId,
@@ -238,14 +238,15 @@ public sealed interface OrderMail extends MailContent.AboutOrder {
         /// @param export true if the purchase is exported, and so includes none; else absent
         public record Vat(BigDecimal percent, Amount amount, @Nullable Boolean export) {}
 
-        /// @param deliveryCost absent if none was charged
-        /// @param storeName where the order is collected; absent if it is sent, or staff decide
+        /// @param deliveryCost the delivery cost; absent if none was charged
+        /// @param storeName the pick-up location; null if the order is shipped or staff decide
         /// @param toAddress whether it is sent to the address in the order
-        /// @param deliveryAddress absent if there is none, or the mail must not show it
-        /// @param termsVersion that the customer was shown
+        /// @param termsVersion the version of the terms that the customer was shown
+        /// @param deliveryAddress the delivery address; null if there is none or the email must not
+        ///   show it
         /// @param replaces the order whose bottles this one replaces at no charge
-        /// @param withdrawalDays for how many days the wine of this order can be returned
-        /// @param vat absent if the merchant had named no rate
+        /// @param withdrawalDays the return period, in days
+        /// @param vat the included VAT; null if no rate was set
         public record Contract(
                 List<Line> lines,
                 Amount discount,
@@ -274,11 +275,12 @@ public sealed interface OrderMail extends MailContent.AboutOrder {
     }
 
     /// @param settlement how staff paid it; absent if the payment provider did
-    /// @param message what staff wrote for the customer
+    /// @param message the staff message to the customer
     /// @param removed the wines that are refunded
     /// @param kept the wines that the order still has
-    /// @param repriced what is not refunded because the rest has lost its coupon or free delivery
-    /// @param deduction what staff have chosen not to refund
+    /// @param repriced the amount withheld because the remaining order lost its coupon or free
+    ///   delivery
+    /// @param deduction the amount that staff withheld
     /// @param delivery the part of the amount that is for the delivery
     /// @param bought the wines that were paid for
     record OrderRefunded(

@@ -17,7 +17,7 @@ public sealed interface StaffMail extends MailContent {
     /// Tells staff who have asked for it about a paid order. It contains no data about the
     /// customer.
     ///
-    /// @param storeName where it is collected; absent if it is sent, or staff decide
+    /// @param storeName the pick-up location; null if the order is shipped or staff decide
     record NewOrder(
             OrderId orderId,
             Amount total,
@@ -43,7 +43,7 @@ public sealed interface StaffMail extends MailContent {
 
     /// For the stock manager: no further request is made to the supplier.
     ///
-    /// @param attempts calls to the supplier
+    /// @param attempts the number of requests sent to the supplier
     record ReplenishmentFailed(
             ProductId productId,
             ReplenishmentId replenishmentId,
@@ -62,7 +62,7 @@ public sealed interface StaffMail extends MailContent {
     record AdResumption(ProductId productId, LocalizedText title, Instant backAt)
             implements StaffMail {}
 
-    /// @param unasked services that did not answer
+    /// @param unasked the services that did not respond
     record DeadLetters(int total, List<Waiting> waiting, List<String> unasked)
             implements StaffMail {
 
@@ -78,8 +78,8 @@ public sealed interface StaffMail extends MailContent {
 
     /// Tells an administrator of a change that an intruder would make.
     ///
-    /// @param subjects what the change is about, such as the name of a key
-    /// @param roles those that the key or the member gets
+    /// @param subjects the affected resources, such as an API key's name
+    /// @param roles the roles granted to the key or user
     /// @param administrator the name of the account that has made or caused the change
     record SecurityNotice(
             SecurityChange change,
@@ -97,7 +97,7 @@ public sealed interface StaffMail extends MailContent {
 
     /// Tells an administrator that another program no longer gets its webhooks.
     ///
-    /// @param host of the URL, whose path may be a secret
+    /// @param host the host of the URL, whose path may be a secret
     /// @param turnedOff whether the program has answered 410; otherwise the shop keeps trying
     /// @param since the first of the calls that have failed in a row
     record WebhookFailing(

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /// What this service keeps of a customer.
 ///
-/// @param email null if the customer has left, as are name and locale
+/// @param email the email address; null after account deletion, as are the name and locale
 record StoredCustomer(
         CustomerId id,
         long version,

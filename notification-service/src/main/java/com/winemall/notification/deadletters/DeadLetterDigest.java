@@ -118,7 +118,7 @@ class DeadLetterDigest {
         }
     }
 
-    /// @param operationsAddress recipient of the mail
+    /// @param operationsAddress the digest's recipient
     @Validated
     @ConfigurationProperties("winemall.dead-letter-digest")
     record DigestSettings(@NotBlank String operationsAddress) {}

@@ -59,13 +59,17 @@ class NotificationController {
     }
 
     /// The newest first.
+    ///
+    /// @param orderId the order ID to filter by
+    /// @param recipient the recipient address to filter by
+    /// @param status the delivery status to filter by
     @Operation(
-            summary = "Search the mails",
+            summary = "List emails",
             description =
                     """
-                    The newest mail comes first. A mail beyond its recipient's daily allowance is
-                    `WITHDRAWN`, and `lastError` says so. A request to pay is `WITHDRAWN` if its
-                    order was paid or ended before it was sent.
+                    Returns emails, newest first. An email over its recipient's daily quota is
+                    `WITHDRAWN`, with the reason in `lastError`. A payment request is `WITHDRAWN` if
+                    its order was paid or ended before sending.
                     """)
     @RolesAllowed("SUPPORT")
     @GetMapping
@@ -83,8 +87,8 @@ class NotificationController {
 
     /// The caller's own mails.
     @Operation(
-            summary = "List the customer's mails",
-            description = "The list has only the mails to the caller.")
+            summary = "List your emails",
+            description = "Returns only emails addressed to the current user.")
     @RolesAllowed("CUSTOMER")
     @GetMapping("/mine")
     PageOf<MailSummary> own(Caller caller, @Valid Paging paging) {
@@ -92,13 +96,14 @@ class NotificationController {
         return PageOf.of(queries.list(filter, paging), paging, () -> queries.count(filter));
     }
 
+    /// @param id the email ID
     @Operation(
-            summary = "Get the text of a mail",
+            summary = "Retrieve an email's text",
             description =
                     """
-                    The text lacks codes and the tokens of links. A mail about an order has the text
-                    with which it was last sent, until its customer deletes the account. Any other
-                    text is written again with the present settings.
+                    Codes and link tokens are redacted. Order emails return the text as last sent,
+                    until the customer deletes their account. Other emails are re-rendered with the
+                    current settings.
                     """)
     @RolesAllowed("SUPPORT")
     @ProblemCodes("404 NOT_FOUND")
@@ -116,14 +121,16 @@ class NotificationController {
     }
 
     /// The only way that a second mail is sent for one cause.
+    ///
+    /// @param id the email ID
     @Operation(
-            summary = "Send a mail again",
+            summary = "Resend an email",
             description =
                     """
-                    The answer is `WRONG_STATUS` unless the mail is `SENT`, `FAILED`, `IN_DOUBT` or
-                    `SUPPRESSED`, and also for a reminder whose deadline has passed. It is
-                    `MAIL_OUTDATED` if a later mail has made this one untrue, such as a request to
-                    pay after a newer one or after the payment or the end of its order.
+                    Returns `WRONG_STATUS` unless the email is `SENT`, `FAILED`, `IN_DOUBT` or
+                    `SUPPRESSED`, and for a reminder past its deadline. Returns `MAIL_OUTDATED` if a
+                    later email supersedes it, as when a payment request is followed by a newer one
+                    or its order is paid or ends.
                     """)
     @RolesAllowed("SUPPORT")
     @ProblemCodes({
@@ -161,5 +168,8 @@ class NotificationController {
         return new ProblemException(CommonProblem.NOT_FOUND, "There is no mail " + id);
     }
 
+    /// The content of an email.
+    ///
+    /// @param text the plain-text body, without codes or link tokens
     record MailText(String text) {}
 }

@@ -53,8 +53,11 @@ class TestMailController {
     }
 
     @Operation(
-            summary = "Get the mail provider and what became of the last test mail",
-            description = "`last` is the newest test mail, as in `GET /api/notifications`.")
+            summary = "Retrieve the email provider status",
+            description =
+                    """
+                    `last` is the latest test email, in the format of `GET /api/notifications`.
+                    """)
     @RolesAllowed("ADMIN")
     @GetMapping
     MailTest lastMail() {
@@ -66,12 +69,8 @@ class TestMailController {
     }
 
     @Operation(
-            summary = "Send a test mail",
-            description =
-                    """
-                    `language` is `KO`, `EN` or any further language of the shop.
-                    `GET /api/opening/mail` tells what became of the mail.
-                    """)
+            summary = "Send a test email",
+            description = "Check the result with `GET /api/opening/mail`.")
     @RolesAllowed("ADMIN")
     @PostMapping
     @ResponseStatus(HttpStatus.ACCEPTED)
@@ -86,12 +85,19 @@ class TestMailController {
         return lastMail();
     }
 
+    /// A request to send a test email.
+    ///
+    /// @param address the recipient's email address
+    /// @param language the email language: `KO`, `EN` or an additional shop language
     record NewTestMail(
             @NotBlank @Email @Size(max = 254) String address,
             @NotNull @Schema(allowableValues = {"KO", "EN"}) String language) {}
 
-    /// @param last absent if no test mail was requested
-    /// @param bounced whether its address has bounced or complained, which a provider may report
-    ///   after it has accepted the mail
+    /// The email provider and the result of the last test email.
+    ///
+    /// @param provider the configured email provider
+    /// @param last the last test email; absent if none was requested
+    /// @param bounced whether a bounce or complaint was reported for the address, which can happen
+    ///   after the provider accepts the email
     record MailTest(Providers.Mail provider, @Nullable MailSummary last, boolean bounced) {}
 }

@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
 
 /// A mail to be sent. There is at most one of each kind for the same cause and addressee.
 ///
-/// @param cause what the mail is about: the order's id for mails about an order
-/// @param source absent if the cause has no versions
-/// @param schedule absent if the mail is due at once and never expires
+/// @param cause the deduplication key, such as the order ID
+/// @param source the versioned source; absent if the cause has no versions
+/// @param schedule the send window; null if the email is due immediately and never expires
 public record Mail(
         MailId id,
         String cause,
@@ -34,7 +34,7 @@ public record Mail(
     /// A mail is sent from `dueAt` until `expiresAt`, unless its cause is
     /// [settled][OrderReminders#settle] before.
     ///
-    /// @param expiresAt absent if the mail never expires
+    /// @param expiresAt the expiry time, or null for none
     public record Schedule(Instant dueAt, @Nullable Instant expiresAt) {
 
         private static final Duration LONG_LEAD = Duration.ofHours(3);
@@ -53,7 +53,7 @@ public record Mail(
         /// Paces the confirmations of a long waitlist by position. Sent at once, thousands of them
         /// would delay the winners' checkouts and payment requests.
         ///
-        /// @param position from 1
+        /// @param position the waitlist position, starting at 1
         /// @return null if the confirmation is due at once
         public static @Nullable Schedule ofWaitlistPlace(Instant joinedAt, long position) {
             return position <= WAITLIST_POSITIONS_AT_ONCE

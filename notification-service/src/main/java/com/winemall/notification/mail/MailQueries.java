@@ -263,11 +263,20 @@ public class MailQueries {
     /// withdrawn or suppressed, have failed, or are in doubt.
     public record Delivery(int recipients, int sent, int waiting) {}
 
-    /// A mail in the API for administrators.
+    /// An email and its delivery status.
     ///
-    /// @param kind text, because a newer version of this service may have written other kinds
-    /// @param recipient the address; absent if it is unknown or the customer has left
-    /// @param language absent until the first attempt, as is the subject
+    /// @param id the email ID
+    /// @param kind the email type; not an enum, because later versions may add types
+    /// @param recipient the recipient's address; absent if unknown or if the account was deleted
+    /// @param language the email language; absent until the first attempt
+    /// @param subject the subject line; absent until the first attempt
+    /// @param status the delivery status. `IN_DOUBT` means that the provider may or may not have
+    ///   sent the email, and `WITHDRAWN` that it was dropped, for example because it expired
+    /// @param attempts the number of send attempts
+    /// @param cause the identifier of the event that triggered the email
+    /// @param lastError the most recent error, if any
+    /// @param createdAt the creation time
+    /// @param sentAt when the email was sent
     public record MailSummary(
             MailId id,
             String kind,
@@ -281,10 +290,10 @@ public class MailQueries {
             Instant createdAt,
             @Nullable Instant sentAt) {}
 
-    /// @param json of a [MailContent]
-    /// @param name of the recipient; absent for staff
-    /// @param language absent for mails to staff that were not tried yet
-    /// @param sentText present for a mail about an order that was sent, until its customer leaves
+    /// @param json the serialised [MailContent]
+    /// @param name the name of the recipient; absent for staff
+    /// @param language the email language; null for staff emails before the first attempt
+    /// @param sentText the text of a sent order email, retained until the account is deleted
     public record StoredContent(
             MailKind kind,
             String json,
@@ -292,14 +301,14 @@ public class MailQueries {
             @Nullable String language,
             @Nullable String sentText) {}
 
-    /// @param oldestAge time since the oldest mail was due for the first time. Mails beyond a
-    ///   customer's share are left out, so that one customer cannot raise an alert
+    /// @param oldestAge the time since the oldest email first became due. Emails over a customer's
+    ///   share are excluded, so that one customer cannot trigger an alert
     public record Waiting(long mails, Duration oldestAge) {}
 
     /// A filter for mails. Fields that are null do not restrict the list.
     ///
     /// @param recipient an address, compared case-insensitively
-    /// @param customer matches mails to this customer, and mails to the customer's address
+    /// @param customer the recipient, matched by ID or email address
     public record Filter(
             @Nullable String cause,
             @Nullable String recipient,

@@ -115,7 +115,7 @@ public class MailRetention implements RetentionPolicyProvider {
                         .rarely());
     }
 
-    /// @param before mails about orders are deleted if they are older than this
+    /// @param before the retention cut-off for order emails
     /// @param noticesBefore all other mails are deleted if they are older than this
     int deleteMails(Instant before, Instant noticesBefore, int max) {
         return jdbc.sql(

@@ -14,13 +14,14 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.validation.annotation.Validated;
 
 /// @param from the sender's address, see `FromAddress`; the provider has to accept it
-/// @param staffLanguage of mails to staff; the shop's main language if it is absent
+/// @param staffLanguage the language of staff emails; defaults to the shop's primary language
 /// @param pickupReminderLead how long before the pick-up deadline a reminder is sent
-/// @param perSecond mails sent in a second, by all instances together; 14 is the limit of a new SES
-///   account
-/// @param beyondShareMax mails that one customer gets in a day beyond their share of the queue
+/// @param perSecond the rate limit in emails per second across all instances; a new SES account
+///   allows 14
+/// @param beyondShareMax the maximum number of emails per customer per day beyond their share of
+///   the queue
 /// @param lease how long an instance may take for a mail that it has claimed
-/// @param sendTimeout of one call to the provider
+/// @param sendTimeout the timeout of one provider request
 @Validated
 @ConfigurationProperties("winemall.mail")
 public record MailSettings(
@@ -56,7 +57,7 @@ public record MailSettings(
                 "winemall.mail.from", from, "Set it to an address that your mail provider accepts");
     }
 
-    /// @param secret key of the links in restock notices, the same for all instances; a new one
-    ///   makes the links in earlier mails invalid
+    /// @param secret the key for unsubscribe links in back-in-stock emails, shared by all
+    ///   instances; changing it invalidates earlier links
     public record Unsubscribe(@Nullable Secret secret) {}
 }

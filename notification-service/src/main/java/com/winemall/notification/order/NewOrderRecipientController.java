@@ -31,8 +31,8 @@ class NewOrderRecipientController {
 
     /// Who gets a mail for each paid order.
     @Operation(
-            summary = "Get the addresses that are told of each paid order",
-            description = "A shop has up to 5 such addresses.")
+            summary = "List new order notification recipients",
+            description = "Returns up to 5 addresses that are notified of each paid order.")
     @RolesAllowed("ADMIN")
     @GetMapping
     Recipients find() {
@@ -41,12 +41,12 @@ class NewOrderRecipientController {
 
     /// An empty list ends these mails.
     @Operation(
-            summary = "Set the addresses that are told of each paid order",
+            summary = "Set new order notification recipients",
             description =
                     """
-                    Each of up to 5 addresses gets a mail for each order that is paid after it was
-                    added. The mail about a pick-up waits 30 s, and is left out if the order is
-                    handed over by then.
+                    Each of up to 5 addresses receives an email for every order paid after it was
+                    added. For pick-up orders, the email is delayed by 30 seconds and skipped if the
+                    order has been picked up by then.
                     """)
     @RolesAllowed("ADMIN")
     @PutMapping
@@ -56,6 +56,9 @@ class NewOrderRecipientController {
         return find();
     }
 
+    /// The recipients of new order notifications.
+    ///
+    /// @param addresses the email addresses notified of each paid order
     record Recipients(
             @NotNull @Size(max = 5) List<@NotBlank @Email @Size(max = 254) String> addresses) {}
 }

@@ -4,9 +4,9 @@ import org.jspecify.annotations.Nullable;
 
 /// A file in a mail.
 ///
-/// @param fileName in ASCII
-/// @param contentId present if the mail's HTML shows the file, whose address there is `cid:` and
-///   this id. Mail programs refuse pictures in data URIs
+/// @param fileName the file name, in ASCII
+/// @param contentId the ID for a `cid:` URL, if the file is shown inline. Email clients block
+///   images in data URIs
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record Attachment(
         String fileName, String contentType, byte[] content, @Nullable String contentId) {

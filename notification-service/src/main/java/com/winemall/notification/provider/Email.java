@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// A rendered mail.
 ///
 /// @param to a single address
-/// @param unsubscribe target of a one-click unsubscribe (RFC 8058)
+/// @param unsubscribe the one-click unsubscribe URL (RFC 8058)
 /// @param textForStaff the text without its secrets, to be stored; absent unless the mail is about
 ///   an order
 public record Email(

@@ -39,8 +39,8 @@ class ReminderController {
     }
 
     @Operation(
-            summary = "List the releases that the customer will be reminded of",
-            description = "The next release comes first.")
+            summary = "List your release reminders",
+            description = "Returns reminders, soonest release first.")
     @RolesAllowed("CUSTOMER")
     @GetMapping("/api/release-reminders")
     List<RemindedRelease> all(Caller caller) {
@@ -50,14 +50,16 @@ class ReminderController {
     }
 
     /// Only the first request for a release asks order-service about it.
+    ///
+    /// @param id the release ID
     @Operation(
-            summary = "Ask for a mail shortly before a release opens",
+            summary = "Create a release reminder",
             description =
                     """
-                    The caller gets one mail about 15 minutes before the release opens to them, or
-                    before its lottery begins, and one after each change of that time. An allocation
-                    is not found. The answer is `RELEASE_NOT_PLANNED` if the release has opened to
-                    all or is over.
+                    Emails the current customer about 15 minutes before the release opens to them or
+                    its lottery starts, and again whenever that time changes. Returns 404 for an
+                    allocation, and `RELEASE_NOT_PLANNED` if the release is open to everyone or has
+                    ended.
                     """)
     @RolesAllowed("CUSTOMER")
     @ProblemCodes({"404 EVENT_NOT_FOUND", "409 RELEASE_NOT_PLANNED"})
@@ -85,9 +87,10 @@ class ReminderController {
         reminders.request(releaseId, caller.id(), caller.grade(), now);
     }
 
+    /// @param id the release ID
     @Operation(
-            summary = "Cancel the reminder of a release",
-            description = "The call also succeeds if there was no reminder.")
+            summary = "Delete a release reminder",
+            description = "Succeeds even if no reminder exists.")
     @RolesAllowed("CUSTOMER")
     @DeleteMapping(PATH)
     @ResponseStatus(HttpStatus.NO_CONTENT)
@@ -95,5 +98,8 @@ class ReminderController {
         reminders.cancel(new SaleId(id), caller.id());
     }
 
+    /// A release reminder.
+    ///
+    /// @param eventId the release ID
     record RemindedRelease(SaleId eventId) {}
 }

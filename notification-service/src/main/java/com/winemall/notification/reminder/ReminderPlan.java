@@ -160,7 +160,7 @@ record ReminderPlan(SaleLookup release, Duration timeToSend, Instant now) {
     /// @param requested true if the customer asked for a reminder, and false if the customer has a
     ///   restock notice for the wine
     /// @param shown the opening that the customer saw when asking; absent for a restock notice
-    /// @param wine of the restock notice
+    /// @param wine the product of the back-in-stock subscription
     record Interested(
             CustomerId id,
             Instant since,

@@ -148,7 +148,7 @@ public class ReminderTimer {
     /// cause is that of order-service's message, so a customer who has also taken part in the
     /// release gets one mail.
     ///
-    /// @param plan empty if the release was deleted
+    /// @param plan the reminder plan; empty if the release was deleted
     private void tell(
             Watched release,
             Optional<ReminderPlan> plan,

@@ -34,7 +34,7 @@ record LostSale(CustomerId customerId, ProductId productId, Instant orderedAt) {
     /// Whether the product has come back since the order. Orders and restocks arrive over two
     /// topics, in any order.
     ///
-    /// @param last absent if the product has never come back
+    /// @param last the latest restock; absent if the product has never come back
     boolean isRestockedBy(@Nullable StockReplenished last, Instant now) {
         return last != null
                 && !last.at().isBefore(orderedAt)

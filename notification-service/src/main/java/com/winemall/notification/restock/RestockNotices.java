@@ -101,7 +101,7 @@ public class RestockNotices {
     /// Subscribes the customers of orders that were out of stock, if the settings say so. If the
     /// product has come back meanwhile, they get a mail at once.
     ///
-    /// @param canceled orders whose customers had not been told before
+    /// @param canceled the cancelled orders whose customers had not been told before
     public void outOfStock(Collection<OrderCanceled> canceled) {
         var losses = canceled.stream().flatMap(order -> LostSale.of(order).stream()).toList();
         if (losses.isEmpty() || !settings.subscribeOutOfStock()) {

@@ -32,30 +32,32 @@ class RestockSubscriptionController {
     }
 
     @Operation(
-            summary = "List the customer's restock notices",
-            description = "The newest notice comes first.")
+            summary = "List your back-in-stock subscriptions",
+            description = "Returns subscriptions, newest first.")
     @RolesAllowed("CUSTOMER")
     @GetMapping("/api/restock-subscriptions")
     List<SubscribedProduct> all(Caller caller) {
         return subscriptions.of(caller.id()).stream().map(SubscribedProduct::new).toList();
     }
 
+    /// @param id the product ID
     @Operation(
-            summary = "Find out whether the customer has a restock notice for a wine",
-            description = "`subscribed` is false once the notice has ended.")
+            summary = "Retrieve a back-in-stock subscription",
+            description = "`subscribed` is false once the subscription has ended.")
     @RolesAllowed("CUSTOMER")
     @GetMapping(PATH)
     RestockSubscription find(@PathVariable UUID id, Caller caller) {
         return new RestockSubscription(subscriptions.isSubscribed(caller.id(), new ProductId(id)));
     }
 
+    /// @param id the product ID
     @Operation(
-            summary = "Ask for a mail when a wine is back",
+            summary = "Create a back-in-stock subscription",
             description =
                     """
-                    The customer gets a mail each time the wine becomes available again. The notice
-                    ends when the customer orders the wine, after 3 mails, or with `DELETE`. A
-                    customer can have 1,000 notices. The call can be repeated.
+                    Emails the customer whenever the product is back in stock. The subscription ends
+                    when they order the product, after 3 emails, or on `DELETE`. A customer can have
+                    up to 1,000 subscriptions. This endpoint is idempotent.
                     """)
     @RolesAllowed("CUSTOMER")
     @ProblemCodes("409 TOO_MANY_SUBSCRIPTIONS")
@@ -69,9 +71,10 @@ class RestockSubscriptionController {
         }
     }
 
+    /// @param id the product ID
     @Operation(
-            summary = "End the restock notice for a wine",
-            description = "The call can be repeated.")
+            summary = "Delete a back-in-stock subscription",
+            description = "This endpoint is idempotent.")
     @RolesAllowed("CUSTOMER")
     @DeleteMapping(PATH)
     @ResponseStatus(HttpStatus.NO_CONTENT)
@@ -79,7 +82,13 @@ class RestockSubscriptionController {
         notices.unsubscribe(caller.id(), new ProductId(id));
     }
 
+    /// A product with a back-in-stock subscription.
+    ///
+    /// @param productId the product ID
     record SubscribedProduct(ProductId productId) {}
 
+    /// The status of a back-in-stock subscription.
+    ///
+    /// @param subscribed whether the subscription is active
     record RestockSubscription(boolean subscribed) {}
 }

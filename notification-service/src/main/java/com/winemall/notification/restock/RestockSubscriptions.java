@@ -84,7 +84,7 @@ public class RestockSubscriptions {
 
     /// Stores restocks that are newer than the last one of their product.
     ///
-    /// @param restocks at most one of each product
+    /// @param restocks the restocks, at most one per product
     /// @return the products of those that were newer
     Set<ProductId> store(Collection<StockReplenished> restocks) {
         return jdbc.sql(
@@ -217,7 +217,8 @@ public class RestockSubscriptions {
 
     /// Deletes subscriptions to products that their customers have ordered.
     ///
-    /// @param madeBefore returns the time from which subscriptions stay, or null if none stays
+    /// @param madeBefore a function that returns the time from which subscriptions stay, or null if
+    ///   none stays
     void endOrdered(
             Collection<OrderCompleted> orders,
             Function<OrderCompleted, @Nullable Instant> madeBefore) {

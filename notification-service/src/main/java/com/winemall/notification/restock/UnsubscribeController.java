@@ -61,9 +61,10 @@ class UnsubscribeController {
         this.subscriptions = subscriptions;
     }
 
+    /// @param token the token from the emailed link
     @Operation(
-            summary = "Get the page that offers to end a restock notice",
-            description = "The answer is an HTML page that asks for confirmation. Nothing changes.")
+            summary = "Show the back-in-stock unsubscribe page",
+            description = "Returns an HTML confirmation page, without unsubscribing.")
     @PermitAll
     @ProblemCodes("400 INVALID_LINK")
     @GetMapping
@@ -77,13 +78,14 @@ class UnsubscribeController {
         return page(QUESTION, read(token));
     }
 
+    /// @param token the token from the emailed link
     @Operation(
-            summary = "End a restock notice by the link in its mail",
+            summary = "Unsubscribe from back-in-stock emails",
             description =
                     """
-                    This is the one-click unsubscribe of RFC 8058, which pages of any origin may
-                    send, and which can be repeated. It also prevents new notices for that wine
-                    until the customer's next `PUT`. The answer is an HTML page.
+                    One-click unsubscribe (RFC 8058). It is idempotent, accepts any origin and
+                    returns an HTML page. It also blocks new subscriptions to the product until the
+                    customer's next `PUT`.
                     """)
     @PermitAll
     @ProblemCodes("400 INVALID_LINK")

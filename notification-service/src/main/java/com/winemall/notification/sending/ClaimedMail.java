@@ -9,11 +9,11 @@ import org.jspecify.annotations.Nullable;
 
 /// A mail that only this instance may send until its lease ends.
 ///
-/// @param claim identifies this lease. Once another instance has claimed the mail, the old claim
-///   can no longer change it
-/// @param customer absent for staff
+/// @param claim the lease's fencing token. Once another instance claims the email, the old token
+///   can no longer update it
+/// @param customer the customer ID; absent for staff
 /// @param content the JSON of a [MailContent]
-/// @param attempts including this one
+/// @param attempts the number of attempts, including this one
 /// @param sendIn how long to wait after the claim before sending, to keep to the configured rate
 public record ClaimedMail(
         MailId id,

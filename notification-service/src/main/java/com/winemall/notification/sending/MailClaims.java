@@ -356,8 +356,8 @@ class MailClaims implements RetentionPolicyProvider {
 
     /// A finished attempt to send a mail.
     ///
-    /// @param subject absent if the mail could not be rendered
-    /// @param text for staff to read; absent unless the mail is about an order
+    /// @param subject the subject line; null if rendering failed
+    /// @param text the body kept for staff; null except for order emails
     /// @param retryIn the delay until the next attempt; used only if the mail was postponed
     record Attempt(
             ClaimedMail mail,

@@ -42,7 +42,7 @@ final class MailQuotas {
     /// Counts the mails to unconfirmed addresses and those beyond a customer's share, and withdraws
     /// those that exceed their quota. Retries, and mails that staff send again, do not count.
     ///
-    /// @param claimed in the current transaction
+    /// @param claimed the emails claimed in the current transaction
     /// @return the mails that may be sent
     List<ClaimedMail> withdrawExcess(List<ClaimedMail> claimed) {
         if (claimed.isEmpty()) {

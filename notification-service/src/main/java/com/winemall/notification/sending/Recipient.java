@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The recipient as known when the mail is sent.
 ///
-/// @param name absent for staff
-/// @param unsubscribeToken absent unless the recipient is a customer who consents to advertising
+/// @param name the recipient's name; absent for staff
+/// @param unsubscribeToken the unsubscribe token; null except for customers with marketing consent
 /// @param unclaimed whether the recipient has yet to claim an imported account
 public record Recipient(
         String address,

@@ -10,7 +10,7 @@ record SendRateLimit(double perSecond, Duration ahead) {
 
     /// How many slots can be assigned now.
     ///
-    /// @param untilNext time until the first slot that is not assigned
+    /// @param untilNext the time until the first unassigned slot
     int slots(Duration untilNext) {
         if (untilNext.compareTo(ahead) >= 0) {
             return 0;

@@ -53,7 +53,7 @@ public class AdministratorNotices implements PollingJob {
     /// Stores a notice in the transaction that makes the change known.
     ///
     /// @param about an id that makes the notice unique, together with its change and its time
-    /// @param formerAdministrator gets the notice as well
+    /// @param formerAdministrator a former administrator to notify as well
     public void add(Object about, SecurityNotice notice, @Nullable CustomerId formerAdministrator) {
         store(about + "/" + notice.change() + "/" + notice.at(), notice, formerAdministrator);
     }

@@ -62,7 +62,7 @@ class ProductEventListener extends MailListener<ProductEvent> {
         };
     }
 
-    /// @param address absent if the product has no such manager
+    /// @param address the manager's email address; absent if the product has no such manager
     private Stream<Mail> mail(ProductEvent event, @Nullable String address, MailContent content) {
         return Optional.ofNullable(address)
                 .map(to ->

@@ -80,7 +80,7 @@ final class MailTemplates {
     /// The template makes the HTML. Its title is the subject, and the plain text is derived from
     /// it.
     ///
-    /// @param context has the variables that the content lacks
+    /// @param context the template variables in addition to the content
     MailPreview render(MailKind kind, MailContent content, Object context) {
         var output = new TemplateOutput();
         Objects.requireNonNull(templates.get(kind)).execute(content, context, output);

@@ -12,11 +12,16 @@ public interface MailTexts {
     /// links, the code for picking up an order, and the link that ends restock notices.
     ///
     /// @param content the JSON of a [MailContent]
-    /// @param name of the recipient
+    /// @param name the recipient's name
     String read(MailKind kind, String content, @Nullable String name, Language language);
 
     /// Renders a mail that is not addressed to any customer yet.
     MailPreview preview(MailContent content, Language language);
 
+    /// A rendered email.
+    ///
+    /// @param subject the subject line
+    /// @param text the plain-text body
+    /// @param html the HTML body
     record MailPreview(String subject, String text, String html) {}
 }

@@ -180,14 +180,14 @@ class MustacheEmailWriter implements EmailWriter, MailTexts {
                 : name;
     }
 
-    /// @param sentTo null when the mail is rendered for an operator to read
+    /// @param sentTo the recipient's address; null when rendering for an operator
     /// @param shopName a Korean particle depends on the last letter of the word before it, so only
     ///   `의`, `에` and `에서`, which have one form, may follow this name
     /// @param logo its path; null if the shop has none
-    /// @param transfer null unless the mail asks for one
-    /// @param claim where to claim an imported account; the layout shows it
-    /// @param showsWines false if only adults may see the wines. A mail program cannot log in, so
-    ///   it could not load their pictures
+    /// @param transfer the bank transfer details, if the email requests one
+    /// @param showsWines false if only adults may see the wines. An email client cannot log in to
+    ///   load their images
+    /// @param claim the link to claim an imported account, shown by the layout
     private record Context(
             @Nullable String addressee,
             @Nullable String sentTo,

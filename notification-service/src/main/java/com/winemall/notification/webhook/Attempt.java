@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 /// How one call of an endpoint has ended. The text of its answer is not kept, so a webhook cannot
 /// be used to read another server.
 ///
-/// @param httpStatus absent if there was no answer
+/// @param httpStatus the response status, or null if there was no response
 record Attempt(Result result, @Nullable Integer httpStatus) {
 
     static Attempt answered(int status) {

@@ -297,6 +297,6 @@ class Endpoints {
                 .update();
     }
 
-    /// @param secrets those that sign; empty if none can be decrypted
+    /// @param secrets the signing secrets; empty if none can be decrypted
     record Leased(UUID id, URI url, List<Secret> secrets, int failures, Instant until) {}
 }

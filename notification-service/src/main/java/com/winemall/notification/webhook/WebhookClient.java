@@ -28,7 +28,7 @@ class WebhookClient implements AutoCloseable {
         return http.allows(url);
     }
 
-    /// @param timeout for the whole call
+    /// @param timeout the timeout for the whole request
     Attempt post(URI url, Map<String, String> headers, byte[] body, Duration timeout) {
         var limits = new GuardedClient.Limits(timeout, ANSWER_BYTES_MAX, redirects);
         return switch (http.post(url, headers, body, limits)) {

@@ -27,54 +27,39 @@ public class WebhookDescriptions implements OpenApiCustomizer {
 
     @Override
     public void customise(OpenAPI document) {
-        add(
-                document,
-                "Order",
-                WebhookTopic.ORDERS,
-                WebhookEvent.AboutOrder.class,
-                "An order has changed");
+        add(document, "Order", WebhookTopic.ORDERS, WebhookEvent.AboutOrder.class, "Order updated");
         add(
                 document,
                 "Payment",
                 WebhookTopic.PAYMENTS,
                 WebhookEvent.AboutMoney.class,
-                "A payment has changed");
+                "Payment updated");
         add(
                 document,
                 "Refund",
                 WebhookTopic.REFUNDS,
                 WebhookEvent.AboutMoney.class,
-                "A refund was made or has failed");
-        add(
-                document,
-                "Stock",
-                WebhookTopic.STOCK,
-                WineStock.class,
-                "The stock of a wine has changed");
+                "Refund succeeded or failed");
+        add(document, "Stock", WebhookTopic.STOCK, WineStock.class, "Stock updated");
         add(
                 document,
                 "Sale",
                 WebhookTopic.SALES,
                 SaleProgress.class,
-                "A release or an allocation has changed");
+                "Release or allocation updated");
         add(
                 document,
                 "Customer",
                 WebhookTopic.CUSTOMERS,
                 WebhookEvent.AboutCustomer.class,
-                "An account was deleted");
+                "Customer deleted");
         add(
                 document,
                 "Invoice",
                 WebhookTopic.INVOICES,
                 WebhookEvent.AboutInvoice.class,
-                "An invoice or a credit note was issued");
-        add(
-                document,
-                "Test",
-                null,
-                WebhookEvent.AboutTest.class,
-                "An administrator tests the endpoint");
+                "Invoice or credit note issued");
+        add(document, "Test", null, WebhookEvent.AboutTest.class, "Test event");
     }
 
     private static void add(
@@ -86,18 +71,25 @@ public class WebhookDescriptions implements OpenApiCustomizer {
         ModelConverters.getInstance(true).readAll(subject).forEach(document::schema);
         document.schema(name + "Webhook", body(topic, subject));
         var json = new MediaType().schema(new JsonSchema().$ref(name + "Webhook"));
-        var received =
-                new ApiResponse().description("Any status from 200 to 299 confirms the event.");
+        var received = new ApiResponse().description("Any 2xx status acknowledges the event.");
         var operation =
                 new Operation()
                         .operationId("receive" + name + "Webhook")
                         .addTagsItem("WebhookReceiver")
                         .summary(summary)
                         .security(List.of())
-                        .addParametersItem(header("webhook-id", "It is the same in each attempt."))
                         .addParametersItem(
-                                header("webhook-timestamp", "The Unix time of this attempt."))
-                        .addParametersItem(header("webhook-signature", "See Standard Webhooks."))
+                                header(
+                                        "webhook-id",
+                                        "The event ID, which is the same on every retry."))
+                        .addParametersItem(
+                                header(
+                                        "webhook-timestamp",
+                                        "The Unix time of this attempt, in seconds."))
+                        .addParametersItem(
+                                header(
+                                        "webhook-signature",
+                                        "The signatures, as specified by Standard Webhooks."))
                         .requestBody(
                                 new RequestBody()
                                         .required(true)
@@ -110,7 +102,7 @@ public class WebhookDescriptions implements OpenApiCustomizer {
                                         .addApiResponse(
                                                 "410",
                                                 new ApiResponse()
-                                                        .description("Turns the endpoint off.")));
+                                                        .description("Disables the endpoint.")));
         document.addWebhooks(name.toLowerCase(Locale.ROOT), new PathItem().post(operation));
     }
 
@@ -121,9 +113,16 @@ public class WebhookDescriptions implements OpenApiCustomizer {
                 .forEach(it -> type.addEnumItemObject(it.wireName));
         return new JsonSchema()
                 .typesItem("object")
-                .addProperty("type", type)
-                .addProperty("timestamp", text().format("date-time"))
-                .addProperty("data", new JsonSchema().$ref(subject.getSimpleName()))
+                .description("The request body of a webhook.")
+                .addProperty("type", type.description("The event type."))
+                .addProperty(
+                        "timestamp",
+                        text().format("date-time").description("When the event occurred."))
+                .addProperty(
+                        "data",
+                        new JsonSchema()
+                                .$ref(subject.getSimpleName())
+                                .description("The event payload."))
                 .addRequiredItem("type")
                 .addRequiredItem("timestamp")
                 .addRequiredItem("data");

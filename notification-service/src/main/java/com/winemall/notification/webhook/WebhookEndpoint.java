@@ -5,13 +5,21 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// An endpoint as administrators see it.
+/// A webhook endpoint.
 ///
-/// @param pending the events that it has yet to get
-/// @param pausedUntil present while the shop waits after failed calls
-/// @param previousSecretUntil present while two secrets sign
-/// @param failingSince the first of the calls that have failed in a row
-/// @param needsAttention whether it has failed for two hours, or its answer 410 has turned it off
+/// @param id the endpoint ID
+/// @param name the display name
+/// @param url the URL that receives events
+/// @param topics the subscribed topics
+/// @param active whether the endpoint is enabled
+/// @param pending the number of events awaiting delivery
+/// @param lastResult the result of the last delivery attempt
+/// @param pausedUntil the end of the current backoff after failed attempts, if any
+/// @param previousSecretUntil when the previous signing secret expires; present only during a
+///   rotation
+/// @param failingSince the time of the first of the current consecutive failures
+/// @param needsAttention whether the endpoint has been failing for two hours, or was disabled by a
+///   410 response
 record WebhookEndpoint(
         UUID id,
         String name,

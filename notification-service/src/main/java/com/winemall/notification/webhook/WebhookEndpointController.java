@@ -68,11 +68,11 @@ class WebhookEndpointController {
     }
 
     @Operation(
-            summary = "List the endpoints of webhooks",
+            summary = "List webhook endpoints",
             description =
                     """
-                    An endpoint `needsAttention` if it has failed for two hours, or if its answer
-                    410 has turned it off.
+                    `needsAttention` is true if an endpoint has been failing for two hours or was
+                    disabled by a 410 response.
                     """)
     @RolesAllowed("ADMIN")
     @GetMapping
@@ -80,12 +80,13 @@ class WebhookEndpointController {
         return endpoints.all();
     }
 
+    /// @param id the webhook endpoint ID
     @Operation(
-            summary = "Get an endpoint of webhooks",
+            summary = "Retrieve a webhook endpoint",
             description =
                     """
-                    An endpoint `needsAttention` if it has failed for two hours, or if its answer
-                    410 has turned it off.
+                    `needsAttention` is true if the endpoint has been failing for two hours or was
+                    disabled by a 410 response.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes("404 NOT_FOUND")
@@ -99,11 +100,12 @@ class WebhookEndpointController {
     }
 
     @Operation(
-            summary = "Add an endpoint of webhooks, and get its secret once",
+            summary = "Create a webhook endpoint",
             description =
                     """
-                    A shop can have ten endpoints. `docs/integrations.md` describes the events. The
-                    call needs a login of the last five minutes.
+                    Returns the signing secret, which cannot be retrieved later. A shop can have up
+                    to ten endpoints. See `docs/integrations.md` for the events. Requires a login
+                    within the last five minutes (step-up authentication).
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes({
@@ -130,12 +132,14 @@ class WebhookEndpointController {
         return new WebhookSecret(id, secret, null);
     }
 
+    /// @param id the webhook endpoint ID
     @Operation(
-            summary = "Change an endpoint of webhooks, or turn it on or off",
+            summary = "Update a webhook endpoint",
             description =
                     """
-                    What is sent to an endpoint that is not `active` waits until it is. The call
-                    needs a login of the last five minutes.
+                    Set `active` to enable or disable the endpoint. Pending deliveries wait while it
+                    is disabled. Requires a login within the last five minutes (step-up
+                    authentication).
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes({"401 INSUFFICIENT_USER_AUTHENTICATION", "404 NOT_FOUND", "422 URL_NOT_ALLOWED"})
@@ -155,9 +159,10 @@ class WebhookEndpointController {
         return find(id);
     }
 
+    /// @param id the webhook endpoint ID
     @Operation(
-            summary = "Delete an endpoint of webhooks",
-            description = "The endpoint gets no further events.")
+            summary = "Delete a webhook endpoint",
+            description = "The endpoint receives no further events.")
     @RolesAllowed("ADMIN")
     @ProblemCodes("404 NOT_FOUND")
     @DeleteMapping("/{id}")
@@ -168,12 +173,16 @@ class WebhookEndpointController {
     }
 
     /// Only two secrets sign, so a second call within a day ends the oldest one at once.
+    ///
+    /// @param id the webhook endpoint ID
     @Operation(
-            summary = "Make a new secret; the previous one signs as well for a day",
+            summary = "Rotate a webhook signing secret",
             description =
                     """
-                    A second call within those 24 hours ends the oldest secret at once, and answers
-                    `endedEarlierSecret: true`. The call needs a login of the last five minutes.
+                    Events are signed with both the new and the previous secret for 24 hours. A
+                    second rotation in that period revokes the oldest secret immediately and returns
+                    `endedEarlierSecret: true`. Requires a login within the last five minutes
+                    (step-up authentication).
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes({"401 INSUFFICIENT_USER_AUTHENTICATION", "404 NOT_FOUND"})
@@ -193,9 +202,10 @@ class WebhookEndpointController {
         return new WebhookSecret(id, secret, endsEarlierSecret ? true : null);
     }
 
+    /// @param id the webhook endpoint ID
     @Operation(
-            summary = "Send a test event to an endpoint",
-            description = "The answer is the delivery, which is sent before the waiting ones.")
+            summary = "Send a test webhook",
+            description = "Returns the delivery, which is sent ahead of the queue.")
     @RolesAllowed("ADMIN")
     @ProblemCodes("404 NOT_FOUND")
     @PostMapping("/{id}/tests")
@@ -207,9 +217,11 @@ class WebhookEndpointController {
         return delivery(id, deliveryId);
     }
 
+    /// @param id the webhook endpoint ID
+    /// @param status the delivery status to filter by
     @Operation(
-            summary = "List the events of an endpoint, the newest first",
-            description = "The status of a delivery is `PENDING`, `DELIVERED` or `FAILED`.")
+            summary = "List webhook deliveries",
+            description = "Returns the endpoint's deliveries, newest first.")
     @RolesAllowed("ADMIN")
     @ProblemCodes("404 NOT_FOUND")
     @GetMapping("/{id}/deliveries")
@@ -221,9 +233,11 @@ class WebhookEndpointController {
         return deliveries.page(find(id).id(), status, paging);
     }
 
+    /// @param id the webhook endpoint ID
+    /// @param deliveryId the delivery ID
     @Operation(
-            summary = "Send an event to its endpoint again",
-            description = "The answer is the delivery, which is sent before the waiting ones.")
+            summary = "Resend a webhook delivery",
+            description = "Returns the delivery, which is sent ahead of the queue.")
     @RolesAllowed("ADMIN")
     @ProblemCodes("404 NOT_FOUND")
     @PostMapping("/{id}/deliveries/{deliveryId}/resend")
@@ -234,9 +248,14 @@ class WebhookEndpointController {
         return delivery(id, deliveryId);
     }
 
+    /// @param id the webhook endpoint ID
     @Operation(
-            summary = "Send all events that an endpoint has not received",
-            description = "These events are due at once. The answer is the endpoint.")
+            summary = "Retry all undelivered webhooks",
+            description =
+                    """
+                    Schedules all undelivered events for immediate delivery, and returns the
+                    endpoint.
+                    """)
     @RolesAllowed("ADMIN")
     @ProblemCodes("404 NOT_FOUND")
     @PostMapping("/{id}/resend")
@@ -273,8 +292,11 @@ class WebhookEndpointController {
         }
     }
 
-    /// @param id of the endpoint
-    /// @param endedEarlierSecret true if the secret before the previous one was still signing, and
-    ///   has stopped now; else absent
+    /// A webhook endpoint's new signing secret.
+    ///
+    /// @param id the endpoint ID
+    /// @param secret the signing secret, which is returned only once
+    /// @param endedEarlierSecret true if this rotation revoked a still-valid secret older than the
+    ///   previous one; otherwise absent
     record WebhookSecret(UUID id, Secret secret, @Nullable Boolean endedEarlierSecret) {}
 }

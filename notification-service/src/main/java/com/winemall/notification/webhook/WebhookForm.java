@@ -5,9 +5,13 @@ import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import java.util.List;
 
-/// What an administrator decides about an endpoint.
+/// A request to create or update a webhook endpoint.
 ///
-/// @param active if false, nothing is sent to it, and no new events are stored for it
+/// @param name the display name
+/// @param url the URL that receives events
+/// @param topics the topics to subscribe to
+/// @param active whether the endpoint is enabled; while it is disabled, nothing is sent and no new
+///   events are queued
 record WebhookForm(
         @NotBlank @Size(max = 60) String name,
         @NotBlank @Size(max = 2000) String url,

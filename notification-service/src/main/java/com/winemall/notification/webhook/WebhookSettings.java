@@ -6,7 +6,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /// What the operator allows webhooks to do.
 ///
-/// @param privateNetworks ranges such as `10.1.0.0/16` that may be called besides public addresses
+/// @param privateNetworks the private CIDR ranges, such as `10.1.0.0/16`, that are exempt from SSRF
+///   protection
 /// @param followRedirects whether the statuses 307 and 308 are followed
 @ConfigurationProperties("winemall.webhooks")
 record WebhookSettings(

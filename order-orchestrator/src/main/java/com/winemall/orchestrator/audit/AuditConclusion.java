@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 import org.springframework.web.client.RestClientException;
 
-/// What follows from each audit, whether it was scheduled or an operator asked for it.
+/// Post-processes every audit, whether scheduled or on demand.
 @Component
 class AuditConclusion {
 
@@ -40,8 +40,7 @@ class AuditConclusion {
     }
 
     /// Adds this service's own checks, stores the findings and the result, and has order-service
-    /// hold the orders that are in doubt. After a data loss, that lets the other orders leave
-    /// again.
+    /// hold the orders in doubt. After a data loss, this resumes shipping for all other orders.
     ///
     /// @return the checks without the violations that operators have acknowledged
     List<Check> draw(AuditScope scope, List<Check> ofOthers, String authorization) {
@@ -57,7 +56,7 @@ class AuditConclusion {
         } catch (RestClientException e) {
             log.atWarn()
                     .setCause(e)
-                    .log("findings not sent to order-service; the next audit sends them");
+                    .log("failed to send findings to order-service; the next audit retries");
             var unanswered = ShopAudit.unanswered(ShopService.ORDERS, e);
             if (judged.stream().noneMatch(it -> it.ruleId() == unanswered.ruleId())) {
                 judged.add(unanswered);

@@ -59,9 +59,9 @@ class AuditFindings {
         this.clock = clock;
     }
 
-    /// Stores the violations of an audit, and resolves the findings that it no longer has. A check
-    /// that could not run, or that has more violations than it names, resolves nothing. An audit of
-    /// the changes resolves only the findings that it has looked for.
+    /// Stores an audit's violations and resolves findings that no longer occur. A failed or
+    /// truncated check resolves nothing, and an incremental audit resolves only the findings in its
+    /// scope.
     ///
     /// @return the checks without the violations that operators have acknowledged
     @Transactional

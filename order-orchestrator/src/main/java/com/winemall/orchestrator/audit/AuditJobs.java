@@ -10,16 +10,16 @@ import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/// Says which audit runs in the background, on which instance, and how far it is. The lease has the
-/// database's time, on which all instances agree. The schedule has the time of the service's clock,
-/// like the results and the changes that are audited.
+/// Coordinates background audits across instances with a lease, and tracks their progress. The
+/// lease uses the database clock, to avoid clock skew. The schedule uses the service clock, like
+/// the results and the audited changes.
 @Component
 class AuditJobs {
 
-    /// A run that has failed, or whose instance has died, begins again after this time.
+    /// A failed or orphaned run restarts when its lease expires.
     static final Duration LEASE = Duration.ofSeconds(30);
 
-    /// Releases that follow each other must not keep the audit from running.
+    /// Back-to-back releases must not starve the audit.
     static final Duration POSTPONEMENT_MAX = Duration.ofMinutes(15);
 
     private final JdbcClient jdbc;
@@ -30,8 +30,8 @@ class AuditJobs {
         this.clock = clock;
     }
 
-    /// All requests that wait are served by one run. A run that has begun serves none of them,
-    /// because it may have passed what the operator wants to have checked.
+    /// Pending requests are coalesced into one run. A run in progress does not satisfy them,
+    /// because it may already have passed the data in question.
     void request(AuditKind kind) {
         jdbc.sql("update shop_audit set requested = greatest(requested, :kind::audit_kind)")
                 .param("kind", kind.name())
@@ -45,9 +45,8 @@ class AuditJobs {
                 .single();
     }
 
-    /// Claims an audit that was left unfinished, is requested, follows a data loss or is due. That
-    /// after a data loss keeps a distance from the last run, because it is repeated until all
-    /// services answer.
+    /// Acquires the lease for an audit that is unfinished, requested, due or triggered by a data
+    /// loss. The last kind is throttled, because it is retried until all services respond.
     ///
     /// @param isScheduled whether scheduled audits are turned on
     /// @return empty if there is none, or another run has the lease
@@ -89,7 +88,7 @@ class AuditJobs {
                 .optional();
     }
 
-    /// Extends the lease, and stores how far the run is.
+    /// Renews the lease and records progress.
     ///
     /// @return false if another run has taken over
     boolean renew(Job job, int percent) {
@@ -108,7 +107,7 @@ class AuditJobs {
 
     /// Ends a run, unless another one has taken over.
     ///
-    /// @param interval the next scheduled audit is due after this time at the latest
+    /// @param interval the maximum delay until the next scheduled audit
     void finish(Job job, Duration interval) {
         jdbc.sql(
                         """

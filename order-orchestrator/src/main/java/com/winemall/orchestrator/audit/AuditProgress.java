@@ -14,8 +14,8 @@ import java.util.Set;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/// Remembers how far the shop has been audited, so that the regular run checks only what has
-/// changed since, and still loses nothing that an earlier run has found (ADR 71).
+/// Checkpoints the audit, so that scheduled runs are incremental without losing earlier findings
+/// (ADR 71).
 @Component
 class AuditProgress {
 
@@ -41,8 +41,8 @@ class AuditProgress {
         return new AuditScope.Everything(clock.instant(), findings.unresolved(), dataLosses);
     }
 
-    /// What has changed since the last run, and what the open findings name. If that cannot be
-    /// said, it is everything.
+    /// Returns the changes since the last run, plus the subjects of open findings. Falls back to a
+    /// full audit if they cannot be determined.
     AuditScope changes() {
         var checkedUntil =
                 jdbc.sql("select checked_until from shop_audit")
@@ -63,9 +63,9 @@ class AuditProgress {
                         unresolved);
     }
 
-    /// Records a run whose findings are stored. If a rule could not be checked, the run does not
-    /// count, and the next one covers the same changes again. If a rule has more violations than it
-    /// names, only a run over everything finds the others again.
+    /// Advances the checkpoint once a run's findings are stored. If a rule could not be checked,
+    /// the next run covers the same changes again. If a rule's violations were truncated, only a
+    /// full audit finds the rest.
     void advance(AuditScope scope, List<Check> checks) {
         if (checks.stream().anyMatch(AuditProgress::leavesViolationsOut)) {
             jdbc.sql("update shop_audit set checked_until = null").update();

@@ -20,7 +20,7 @@ import org.springframework.transaction.annotation.Transactional;
 @Component
 class AuditResults {
 
-    /// An invariant that is newly broken is checked again soon: the audit may have been misled.
+    /// A newly broken invariant is rechecked soon, in case it is a false positive.
     static final Duration RECHECK_DELAY = Duration.ofSeconds(30);
 
     private final JdbcClient jdbc;
@@ -76,7 +76,7 @@ class AuditResults {
 
     @Transactional(readOnly = true)
     Findings latest() {
-        // This is read first, so that an answer without a run has the result of that run.
+        // Read progress first, so that a response showing no active run includes that run's result.
         var percent =
                 jdbc.sql(
                                 "select percent from shop_audit where running is not null or requested is not null")
@@ -102,8 +102,11 @@ class AuditResults {
         return new Findings(ranAt.orElse(null), checks, percent.orElse(null));
     }
 
-    /// @param ranAt null if there was no audit yet
-    /// @param percentDone how far the next audit is; null unless one runs in the background or is
-    ///   requested
+    /// The result of the latest consistency audit.
+    ///
+    /// @param ranAt when the audit ran; absent if none has run
+    /// @param checks the result of each rule
+    /// @param percentDone the progress of the next audit, in percent; absent unless a background
+    ///   audit is queued or running
     record Findings(@Nullable Instant ranAt, List<Check> checks, @Nullable Integer percentDone) {}
 }

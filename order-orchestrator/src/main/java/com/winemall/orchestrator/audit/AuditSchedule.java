@@ -53,7 +53,7 @@ class AuditSchedule {
         this.settings = settings.schedule();
     }
 
-    /// Returns at once. The request is stored, so it outlasts this instance.
+    /// Requests an audit asynchronously. The request is durable, so it survives a restart.
     ///
     /// @return false if this shop has no token for audits in the background
     boolean request(AuditKind kind) {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 
-/// What one run of the audit looks at.
+/// The scope of one audit run: full or incremental.
 sealed interface AuditScope {
 
     Instant startedAt();
@@ -21,8 +21,7 @@ sealed interface AuditScope {
         return unresolved().stream().anyMatch(it -> it.subject().equals(id) && it.ruleId() == rule);
     }
 
-    /// The data losses for which order-service keeps all orders in the shop until this run has
-    /// ended.
+    /// The data losses for which order-service has stopped shipping until this run ends.
     default Set<NoticedDataLoss> dataLosses() {
         return Set.of();
     }

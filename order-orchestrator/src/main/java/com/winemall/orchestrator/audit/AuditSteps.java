@@ -22,7 +22,7 @@ final class AuditSteps {
         report();
     }
 
-    /// @param estimate may be too low or too high
+    /// @param estimate the approximate number of orders
     void expectOrders(long estimate) {
         orders = Math.max(1, estimate);
     }

@@ -77,7 +77,7 @@ class AuditToken {
         return "Bearer " + token.accessToken().value();
     }
 
-    /// @param secret the same as in the settings of user-service
+    /// @param secret the secret shared with user-service
 
     @ConfigurationProperties("winemall.auditor")
     record Settings(@Nullable Secret secret) {}

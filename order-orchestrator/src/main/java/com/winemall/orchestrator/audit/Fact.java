@@ -15,7 +15,7 @@ sealed interface Fact {
     /// When it last changed.
     Instant since();
 
-    /// @param units on all its lines; 0 until stock is reserved
+    /// @param units the total units on all lines; 0 until stock is reserved
     /// @param usesCoupon whether a coupon lowers its price
     record OrderFact(
             @JsonProperty("id") UUID orderId,
@@ -42,7 +42,7 @@ sealed interface Fact {
                     .contains(status);
         }
 
-        /// The kinds of mail of which the customer must have at least one.
+        /// The email kinds of which the customer must have at least one.
         Set<String> expectedMails() {
             if (isEnded()) {
                 return MAILS_OF_AN_END;
@@ -65,8 +65,8 @@ sealed interface Fact {
     record Balance(UUID orderId, long booked, long unbooked, long owed, Instant since)
             implements Fact {}
 
-    /// @param state HELD, COMMITTED or WAITING; MIXED if the lines of the order differ
-    /// @param units that the order has, without those that it gave up
+    /// @param state the hold state: HELD, COMMITTED or WAITING, or MIXED if the lines differ
+    /// @param units the order's units, excluding removed ones
     record LiveHold(UUID orderId, String state, int units, Instant since) implements Fact {
 
         boolean isCommitted() {
@@ -76,7 +76,7 @@ sealed interface Fact {
 
     record LiveRedemption(UUID orderId, Instant since) implements Fact {}
 
-    /// @param kinds of the mails about the order, sent or not
+    /// @param kinds the kinds of the order's emails, whether sent or not
     record ToldCustomer(UUID orderId, Set<String> kinds, Instant since) implements Fact {}
 
     record SagaFact(UUID orderId, SagaState state, Instant since, @Nullable Instant heldUntil)

@@ -9,7 +9,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.client.RestClientException;
 
-/// Reads a list of another service page by page, up to its end or the first failure.
+/// A cursor over another service's list (keyset pagination). It stops at the end or at the first
+/// failure.
 final class FactCursor {
 
     private final Function<UUID, List<Fact>> pages;
@@ -18,7 +19,7 @@ final class FactCursor {
     private boolean atEnd;
     private @Nullable RestClientException failure;
 
-    /// @param pages reads the page after an order id
+    /// @param pages a function that fetches the page after an order ID
     FactCursor(Function<UUID, List<Fact>> pages) {
         this.pages = pages;
     }

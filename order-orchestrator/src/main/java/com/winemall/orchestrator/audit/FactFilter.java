@@ -19,7 +19,7 @@ sealed interface FactFilter {
             Comparator.<UUID>comparingLong(id -> id.getMostSignificantBits() + Long.MIN_VALUE)
                     .thenComparingLong(id -> id.getLeastSignificantBits() + Long.MIN_VALUE);
 
-    /// So many ids fit into the address of one request.
+    /// The number of IDs that fit in one request URL.
     int IDS_MAX = 100;
 
     /// Returns the next rows after an id, or none at the end of the list.

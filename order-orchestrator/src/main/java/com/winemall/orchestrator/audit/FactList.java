@@ -4,5 +4,5 @@ import com.winemall.starter.clients.ShopService;
 
 /// A list that a service offers to the audit, ordered by id.
 ///
-/// @param name of the service's `AuditFacts`
+/// @param name the name of the service's `AuditFacts`
 record FactList(ShopService service, String name) {}

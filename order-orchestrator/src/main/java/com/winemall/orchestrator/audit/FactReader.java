@@ -53,7 +53,8 @@ final class FactReader {
 
     /// Returns the next selected rows after an id, or none at the end of the list.
     ///
-    /// @throws RestClientException if the service does not answer, or its rows are not of this type
+    /// @throws RestClientException if the service does not respond, or its rows are not of this
+    ///   type
     <T> List<T> page(FactList list, FactFilter filter, UUID after, Class<? extends T> type) {
         var api = clients.withToken(AuditApi.class, list.service(), authorization.get());
         try {

@@ -27,7 +27,7 @@ enum FactSource {
         this.type = type;
     }
 
-    /// @throws org.springframework.web.client.RestClientException if the service does not answer
+    /// @throws org.springframework.web.client.RestClientException if the service does not respond
     List<Fact> read(FactReader reader, FactFilter filter, UUID after) {
         return reader.page(new FactList(service, list), filter, after, type);
     }

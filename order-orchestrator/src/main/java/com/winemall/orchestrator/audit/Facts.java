@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// All facts about one order. The services are asked one after the other, so the facts may be of
-/// different moments.
+/// All facts about one order. Services are queried sequentially, so this is not a consistent
+/// snapshot.
 record Facts(UUID orderId, Map<FactSource, Fact> others, @Nullable SagaFact saga) {
 
     @Nullable OrderFact order() {

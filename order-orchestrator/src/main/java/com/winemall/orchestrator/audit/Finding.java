@@ -9,12 +9,16 @@ import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// One violation of one rule of the audit.
+/// A rule violation found by the consistency audit.
 ///
-/// @param subject the id of what it is about
-/// @param detail what the last audit has said about it
-/// @param repair the last one that was run
-/// @param resolvedAt when an audit no longer found it
+/// @param id the finding ID
+/// @param ruleId the ID of the violated rule
+/// @param subject the ID of the affected resource
+/// @param detail the details from the latest audit
+/// @param foundAt when the violation was first detected
+/// @param acknowledgement the operator's acknowledgement, if any
+/// @param repair the most recent repair, if any
+/// @param resolvedAt when an audit no longer detected the violation
 record Finding(
         UUID id,
         @Schema(implementation = String.class) AuditRule ruleId,
@@ -25,6 +29,7 @@ record Finding(
         @Nullable RepairRun repair,
         @Nullable Instant resolvedAt) {
 
+    /// The finding status.
     @JsonProperty
     @Schema(requiredMode = Schema.RequiredMode.REQUIRED)
     Status status() {
@@ -34,24 +39,28 @@ record Finding(
         return acknowledgement == null ? Status.OPEN : Status.ACKNOWLEDGED;
     }
 
+    /// The rule's title in English.
     @JsonProperty
     @Schema(requiredMode = Schema.RequiredMode.REQUIRED)
     String rule() {
         return title().en();
     }
 
+    /// The rule's title in each language. The wording may change between versions.
     @JsonProperty
     @Schema(requiredMode = Schema.RequiredMode.REQUIRED)
     LocalizedText title() {
         return ruleId.title();
     }
 
+    /// The type of resource that `subject` identifies.
     @JsonProperty
     @Schema(requiredMode = Schema.RequiredMode.REQUIRED)
     SubjectKind subjectKind() {
         return ruleId.subjectKind();
     }
 
+    /// Whether the finding keeps its order on hold.
     @JsonProperty
     @Schema(requiredMode = Schema.RequiredMode.REQUIRED)
     boolean holdsOrder() {
@@ -67,9 +76,17 @@ record Finding(
         RESOLVED
     }
 
-    /// @param by the operator's name and id
+    /// An operator's acknowledgement of a finding.
+    ///
+    /// @param reason why the finding is acceptable
+    /// @param by the operator's name and ID
+    /// @param at when the finding was acknowledged
     record Acknowledgement(String reason, String by, Instant at) {}
 
-    /// @param by the operator's name and id
+    /// A repair that an operator ran.
+    ///
+    /// @param name the repair name
+    /// @param by the operator's name and ID
+    /// @param at when the repair ran
     record RepairRun(String name, String by, Instant at) {}
 }

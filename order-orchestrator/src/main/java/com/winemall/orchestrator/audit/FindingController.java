@@ -60,18 +60,18 @@ class FindingController {
         this.results = results;
     }
 
+    /// @param status the finding status to filter by
     @Operation(
-            summary = "List the findings of the audit",
+            summary = "List audit findings",
             description =
                     """
-                    The newest finding comes first, and `status` is `OPEN` by default. `subject` is
-                    the id of what the violation is about, and `subjectKind` says what that is, such
-                    as `ORDER`, `WINE` or `SALE`.
+                    Returns findings, newest first. `subject` is the ID of the affected resource and
+                    `subjectKind` its type, such as `ORDER`, `WINE` or `SALE`.
 
-                    `holdsOrder` is true while a finding about an order's bottles or money is open.
-                    A paid order then has the `hold` `IN_DOUBT` unless it already has another hold.
-                    Packing, shipping and handing over then get `ORDER_ON_HOLD`, refunds get
-                    `NOT_REFUNDABLE`, and the refund of a cancellation is `HELD`.
+                    `holdsOrder` is true while a finding about an order's stock or money is open. A
+                    paid order's `hold` is then `IN_DOUBT`, unless it already has another hold.
+                    Packing, shipping and pick-up return `ORDER_ON_HOLD`, refunds return
+                    `NOT_REFUNDABLE`, and a cancellation's refund is `HELD`.
                     """)
     @RolesAllowed("ADMIN")
     @GetMapping
@@ -84,12 +84,13 @@ class FindingController {
                 () -> findings.count(status));
     }
 
+    /// @param id the finding ID
     @Operation(
-            summary = "Accept a finding as it is",
+            summary = "Acknowledge a finding",
             description =
                     """
-                    The next audit becomes due at once. From that audit on, the finding no longer
-                    counts as a violation of its rule, and no longer keeps its order on hold.
+                    Triggers an audit. From that audit on, the finding no longer counts as a
+                    violation or keeps its order on hold.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes({"404 FINDING_NOT_FOUND", "409 FINDING_NOT_OPEN"})
@@ -103,12 +104,13 @@ class FindingController {
         return find(id);
     }
 
+    /// @param id the finding ID
     @Operation(
-            summary = "See how a finding can be repaired",
+            summary = "Preview a finding's repairs",
             description =
                     """
-                    The answer says what each possible repair would do now. `unavailable` names the
-                    services that did not answer. A resolved finding gets `FINDING_NOT_OPEN`.
+                    Returns what each available repair would do now. `unavailable` lists services
+                    that did not respond. Returns `FINDING_NOT_OPEN` for a resolved finding.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes({"404 FINDING_NOT_FOUND", "409 FINDING_NOT_OPEN", "409 REPAIR_OUTDATED"})
@@ -121,14 +123,14 @@ class FindingController {
         return repairs.preview(request(id, caller, authorization));
     }
 
+    /// @param id the finding ID
     @Operation(
-            summary = "Run a repair that the preview has shown",
+            summary = "Run a repair",
             description =
                     """
-                    The finding is resolved by the next audit that no longer finds it. The answer is
-                    `REPAIR_OUTDATED` if the repair would now do something other than its preview
-                    showed. After a 503, a part of the repair may have been done, and a new preview
-                    shows what remains.
+                    The finding is resolved by the next audit that no longer detects it. Returns
+                    `REPAIR_OUTDATED` if the repair has changed since its preview. After a 503, the
+                    repair may be partially applied; preview it again to see what remains.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes({"404 FINDING_NOT_FOUND", "409 FINDING_NOT_OPEN", "409 REPAIR_OUTDATED"})
@@ -145,7 +147,7 @@ class FindingController {
                 throw Repairs.outdated();
             }
         } catch (RestClientException e) {
-            log.atWarn().addKeyValue("findingId", id).setCause(e).log("repair not finished");
+            log.atWarn().addKeyValue("findingId", id).setCause(e).log("repair failed to complete");
             throw new ProblemException(
                     CommonProblem.SERVICE_UNAVAILABLE,
                     "A service did not finish its part of the repair. Look at a new preview");
@@ -174,9 +176,16 @@ class FindingController {
         return new ProblemException(FINDING_NOT_OPEN, "The finding is " + finding.status());
     }
 
+    /// A request to acknowledge a finding.
+    ///
+    /// @param reason why the finding is acceptable
     record NewAcknowledgement(@NotBlank @Size(max = 500) String reason) implements StrictBody {}
 
-    /// The values of one repair in the preview.
+    /// A request to run a previewed repair.
+    ///
+    /// @param service the service that offers the repair
+    /// @param name the repair name
+    /// @param version the version from the preview
     record ChosenRepair(
             @NotBlank @Size(max = 50) String service,
             @NotNull @Pattern(regexp = "[A-Z_]{1,50}") String name,

@@ -12,11 +12,11 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/// An invariant between services that must hold for every order.
+/// A cross-service invariant that must hold for every order.
 ///
 /// @param needs the facts it is about, besides the saga
-/// @param test returns what is wrong with an order, or null. It ignores holds that expire before
-///   the given instant
+/// @param test a function that returns an order's violation, or null. It ignores holds that expire
+///   before the given instant
 record OrderRule(
         AuditRule id, Set<FactSource> needs, BiFunction<Facts, Instant, @Nullable String> test) {
 
@@ -182,8 +182,8 @@ record OrderRule(
                 : null;
     }
 
-    /// notification-service itself checks that the mails are sent. An order that has not changed
-    /// for 30 days is left out, because its mails are deleted one day.
+    /// notification-service checks that emails are sent. Orders unchanged for 30 days are skipped,
+    /// because their emails are eventually deleted.
     private static @Nullable String customerWithoutMail(Facts facts, Instant soon) {
         var order = facts.order();
         if (order == null

@@ -7,8 +7,8 @@ import com.winemall.orchestrator.saga.LostMessages;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
-/// Publishes the outcome of an order again if its customer was not told that the order is accepted
-/// or has ended. order-service ignores an outcome that it has had.
+/// Republishes an order's outcome if the customer was not notified that it was accepted or ended.
+/// This is safe because order-service is an idempotent consumer.
 @Component
 class OutcomeMailRepair implements Repair {
 

@@ -25,7 +25,7 @@ final class ReadModelAudit {
         this.reader = reader;
     }
 
-    /// @param lag is added to the grace period for a difference that is no finding yet
+    /// @param lag the extra grace period for a difference that is not yet a finding
     Check check(
             ReadModelRule rule, AuditScope scope, FactFilter filter, Instant now, Duration lag) {
 
@@ -57,7 +57,7 @@ final class ReadModelAudit {
 
     /// Returns the selected rows of the source whose read models lack something, ordered by id.
     ///
-    /// @throws RestClientException if a service does not answer
+    /// @throws RestClientException if a service does not respond
     List<Difference> differences(ReadModelRule rule, FactFilter filter) {
         List<Difference> differences = new ArrayList<>();
         reader.forEachPage(
@@ -87,7 +87,7 @@ final class ReadModelAudit {
 
     /// What one service knows about an order, a member, a wine or a sale.
     ///
-    /// @param items each begins with a word in capitals, which may be followed by details
+    /// @param items the items, each an upper-case keyword optionally followed by details
     /// @param since when it last changed, if the service knows that
     record Items(UUID id, Set<String> items, @Nullable Long version, @Nullable Instant since) {
 

@@ -5,9 +5,9 @@ import com.winemall.starter.clients.ShopService;
 import java.util.List;
 import java.util.Set;
 
-/// A read model is what one service knows only from the events of another one, so that a lost event
-/// leaves it wrong for good. Both services list `items` for each order, member, wine or sale, and
-/// the read model must have every item of its source (ADR 70).
+/// Reconciles a read model with its source. A read model is built from another service's events, so
+/// a lost event leaves it permanently stale. Both services list `items` for each order, member,
+/// wine or sale, and the read model must have every source item (ADR 70).
 ///
 /// @param itemsIfAbsent the items that count as present if the read model does not list the id
 record ReadModelRule(AuditRule id, FactList source, FactList readModel, Set<String> itemsIfAbsent) {

@@ -31,7 +31,7 @@ class ResyncRepairs implements Repair {
 
     private static final Messages TEXTS = Messages.named("lost-events");
 
-    /// So many repairs end well within the time that the gateway waits for an answer.
+    /// This many repairs finish well within the gateway timeout.
     private static final int AT_ONCE_MAX = 100;
 
     private final ServiceClients clients;
@@ -83,7 +83,7 @@ class ResyncRepairs implements Repair {
         return plans;
     }
 
-    /// A paid order without any mail also breaks the rule about the outcomes of orders.
+    /// A paid order without any email also violates the order outcome rule.
     private static ReadModelRule ruleOf(Request request) {
         return request.rule() == AuditRule.OUTCOME_HAS_MAIL
                 ? ReadModelRule.MAILS
@@ -158,7 +158,7 @@ class ResyncRepairs implements Repair {
         clients.withToken(RepairApi.class, service, request.authorization()).resync(repair, gap);
     }
 
-    /// The timeline comes first, because the finding stays until the mails are written.
+    /// The timeline comes first, because the finding stays open until the emails are created.
     private void writeMails(Resync.Gap gap, String authorization) {
         var events =
                 clients.withToken(RepublishedEventApi.class, ShopService.ORDERS, authorization)

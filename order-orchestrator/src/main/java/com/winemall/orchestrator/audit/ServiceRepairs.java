@@ -14,7 +14,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.web.client.HttpClientErrorException;
 import org.springframework.web.client.RestClientException;
 
-/// The repairs of all services. The others are called with the operator's own token.
+/// Aggregates the repairs of all services, forwarding the operator's token (token relay).
 @Component
 class ServiceRepairs {
 
@@ -41,7 +41,7 @@ class ServiceRepairs {
                 log.atWarn()
                         .addKeyValue("target", service.id())
                         .setCause(e)
-                        .log("repairs not read");
+                        .log("failed to fetch repairs");
                 unavailable.add(service.id());
             }
         }
@@ -55,8 +55,8 @@ class ServiceRepairs {
     }
 
     /// @return false if the service has no such plan; nothing has changed then
-    /// @throws RestClientException if a service does not answer, so that the repair may be done in
-    ///   part
+    /// @throws RestClientException if a service does not respond; the repair may be partially
+    ///   applied
     boolean run(Repair.Request request, String serviceId, String name, String version) {
         var service = ShopService.withId(serviceId).orElse(null);
         if (service == null) {
@@ -81,10 +81,19 @@ class ServiceRepairs {
         return new RepairApi.NamedFinding(request.rule(), request.subject());
     }
 
-    /// @param unavailable the services whose repairs are missing, because they did not answer
+    /// The available repairs for a finding.
+    ///
+    /// @param repairs the repairs that can run now
+    /// @param unavailable the services that did not respond
     record OfferedRepairs(List<OfferedRepair> repairs, List<String> unavailable) {}
 
-    /// @param version changes with the steps
+    /// A preview of a repair.
+    ///
+    /// @param service the service that offers the repair
+    /// @param name the repair name
+    /// @param title the display title
+    /// @param steps the steps that the repair would perform
+    /// @param version a version that changes whenever the steps do
     record OfferedRepair(
             String service,
             String name,

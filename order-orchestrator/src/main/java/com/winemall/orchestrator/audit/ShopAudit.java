@@ -28,17 +28,17 @@ import org.springframework.stereotype.Component;
 import org.springframework.web.client.HttpClientErrorException;
 import org.springframework.web.client.RestClientException;
 
-/// Checks each service, and compares what the services know about each order.
+/// Runs each service's checks, and reconciles every order across services.
 ///
-/// The services are asked one after the other, so two facts may disagree only because a change is
-/// in progress. A problem counts if nothing about the order has changed in the grace period, and if
-/// a second reading returns the same facts: they were all true between the two readings.
+/// There is no consistent snapshot, so two facts may disagree merely because a change is in flight.
+/// A violation counts only if the order is unchanged for the grace period and a second read returns
+/// the same facts, which shows that they all held at once.
 @Component
 class ShopAudit {
 
-    /// In a rush, the consumers that write mails and keep read models fall behind the orders. So a
-    /// scheduled audit extends their grace period to three minutes before it takes an event for
-    /// lost. That has to be shorter than [AuditProgress#OVERLAP].
+    /// Under peak load, email and read model consumers lag. A scheduled audit therefore extends
+    /// their grace period to three minutes before it considers an event lost. This must stay below
+    /// [AuditProgress#OVERLAP].
     private static final Duration LAG_TOLERATED = Duration.ofSeconds(170);
 
     private static final Logger log = LoggerFactory.getLogger(ShopAudit.class);
@@ -65,16 +65,17 @@ class ShopAudit {
         this.clock = clock;
     }
 
-    /// If order-service does not answer, no data loss counts as audited, and no audit is postponed.
+    /// If order-service does not respond, no data loss counts as audited, and no audit is
+    /// postponed.
     AuditTiming timing() {
         try {
             return clients.withServiceKey(AuditTimingApi.class, ShopService.ORDERS).timing();
         } catch (RestClientException e) {
             if (e instanceof HttpClientErrorException) {
-                log.atWarn().setCause(e).log("order-service refused to name its data losses");
+                log.atWarn().setCause(e).log("order-service rejected the data loss query");
             } else {
                 // An outage has alerts of its own, and the audit reports it.
-                log.atDebug().setCause(e).log("data losses not read from order-service");
+                log.atDebug().setCause(e).log("failed to fetch data losses from order-service");
             }
             return new AuditTiming(Set.of(), false);
         }
@@ -190,7 +191,7 @@ class ShopAudit {
         return suspects;
     }
 
-    /// Merges the next part of the lists, by order id.
+    /// Merge-joins the next batch of the lists by order ID.
     private Collection<Facts> batch(Map<FactSource, FactCursor> cursors, int size) {
         Map<UUID, Map<FactSource, Fact>> orders = new LinkedHashMap<>();
         while (orders.size() < size) {
@@ -275,6 +276,6 @@ class ShopAudit {
         return "no answer: " + e.getClass().getSimpleName();
     }
 
-    /// @param isStrict see [AuditScope#isStrictAbout]
+    /// @param isStrict the result of [AuditScope#isStrictAbout]
     private record Suspect(OrderRule rule, String problem, Facts facts, boolean isStrict) {}
 }

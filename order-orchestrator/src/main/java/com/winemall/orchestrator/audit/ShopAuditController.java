@@ -45,14 +45,15 @@ class ShopAuditController {
 
     /// Audits the shop now. With `onlyChanges`, it checks what has changed since the last run and
     /// what the open findings name, like a scheduled audit.
+    ///
+    /// @param onlyChanges whether to check only open findings and changes since the last run, as a
+    ///   scheduled audit does
     @Operation(
-            summary = "Run the audit of the whole shop",
+            summary = "Run a consistency audit",
             description =
                     """
-                    The audit checks everything. With `onlyChanges=true` it checks what has changed
-                    since the last run and what the open findings name, like a scheduled audit.
-                    `ruleId` identifies a rule. `title` has its sentence, which may be reworded, and
-                    `name` is the English one.
+                    Audits the whole shop synchronously. Identify rules by `ruleId`, because the
+                    wording of `title` and `name` may change.
                     """)
     @RolesAllowed("ADMIN")
     @GetMapping("/api/audit")
@@ -69,14 +70,16 @@ class ShopAuditController {
 
     /// The audit runs in the background, so it may take longer than the gateway waits. [#latest]
     /// has its progress, and then its result.
+    ///
+    /// @param onlyChanges whether to check only open findings and changes since the last run, as a
+    ///   scheduled audit does
     @Operation(
-            summary = "Start an audit in the background",
+            summary = "Start a background audit",
             description =
                     """
-                    This is the audit of `GET /api/audit`, but it may take longer than the 55 s that
-                    the gateway waits. Requests that arrive during a run share the next run. The
-                    answer is that of `GET /api/audit/latest`. The call needs the setting
-                    `winemall.auditor.secret`.
+                    Runs the same audit as `GET /api/audit`, without the gateway's 55-second
+                    timeout. Requests made during a run share the next run. The response is the same
+                    as for `GET /api/audit/latest`. Requires the `winemall.auditor.secret` setting.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes("409 NO_AUDITOR_SECRET")
@@ -92,10 +95,10 @@ class ShopAuditController {
 
     /// The result of the last audit, scheduled or not.
     @Operation(
-            summary = "Get the result of the last audit",
+            summary = "Retrieve the latest audit",
             description =
                     """
-                    `percentDone` is present while an audit is requested or runs in the background.
+                    `percentDone` is present while a background audit is queued or running.
                     """)
     @RolesAllowed("ADMIN")
     @GetMapping("/api/audit/latest")

@@ -1,5 +1,5 @@
-/// Checks the invariants of the whole shop: each service checks its own tables, and this package
-/// compares what the services know about each order.
+/// The consistency audit. Each service checks the invariants of its own tables, and this package
+/// reconciles orders across services.
 @ApplicationModule(allowedDependencies = {"saga"})
 @NullMarked
 package com.winemall.orchestrator.audit;

@@ -33,8 +33,8 @@ import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.client.HttpClientErrorException;
 import org.springframework.web.client.RestClientException;
 
-/// Shows administrators which databases have lost data and which clocks differ. It calls the
-/// services with the administrator's own token.
+/// Reports data loss and clock skew across all databases, forwarding the administrator's token to
+/// each service.
 @RestController
 @RequestMapping("/api/databases")
 class DatabasesController {
@@ -48,15 +48,17 @@ class DatabasesController {
     }
 
     @Operation(
-            summary = "List the databases of all services, with data losses and differing clocks",
+            summary = "Retrieve database health",
             description =
                     """
-                    `rewind` is present while a database has lost the changes from between
-                    `lostAfter` and `noticedAt`, and no administrator has resolved that. From a data
-                    loss of orders, stock, coupons or sagas until the end of the first audit after
-                    it, a shipment, a readiness and a collection get `SHIPPING_STOPPED`, and the
-                    rows of a tracking file get that result. `differingClocks` lists `PostgreSQL` or
-                    `Redis` if its clock differs from the service's clock by more than 2 s.
+                    Reports data loss and clock skew for each service. `rewind` is present if a
+                    database lost changes between `lostAfter` and `noticedAt`, until an
+                    administrator resolves it. After a loss of order, stock, coupon or saga data,
+                    shipping, marking as ready, pick-up and tracking file rows fail with
+                    `SHIPPING_STOPPED` until the next audit completes.
+
+                    `differingClocks` lists `PostgreSQL` or `Redis` if its clock differs from the
+                    service's by more than 2 seconds.
                     """)
     @RolesAllowed("ADMIN")
     @GetMapping
@@ -81,12 +83,15 @@ class DatabasesController {
 
     /// Says that what the database has lost is repaired. The shop sells again when no data loss
     /// that stops it is open.
+    ///
+    /// @param service the name of the service that owns the database
+    /// @param id the data loss ID
     @Operation(
-            summary = "Resolve the data loss of a database",
+            summary = "Resolve a data loss",
             description =
                     """
-                    The selling that was stopped because of the data loss resumes within 3 s. The
-                    call can be repeated. The answer is 503 if the service does not answer.
+                    Sales suspended by the data loss resume within 3 seconds. This endpoint is
+                    idempotent. Returns 503 if the service does not respond.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes("404 NOT_FOUND")
@@ -112,7 +117,7 @@ class DatabasesController {
             log.atWarn()
                     .addKeyValue("target", service)
                     .addKeyValue("reason", e.toString())
-                    .log("data loss not resolved");
+                    .log("failed to resolve data loss");
             throw new ProblemException(
                     CommonProblem.SERVICE_UNAVAILABLE, service + " does not answer; try again");
         }
@@ -126,11 +131,14 @@ class DatabasesController {
             log.atWarn()
                     .addKeyValue("target", service.id())
                     .addKeyValue("reason", e.toString())
-                    .log("state of the database not read");
+                    .log("failed to fetch database status");
             return Optional.empty();
         }
     }
 
-    /// @param unavailable the services that did not answer
+    /// The database health of all services.
+    ///
+    /// @param databases the database state of each service
+    /// @param unavailable the services that did not respond
     record Databases(List<DatabaseState> databases, List<String> unavailable) {}
 }

@@ -1,4 +1,4 @@
-/// The state of all services' databases in one list. Each service keeps its own.
+/// Aggregates the database status of all services.
 @ApplicationModule(allowedDependencies = {})
 @NullMarked
 package com.winemall.orchestrator.databases;

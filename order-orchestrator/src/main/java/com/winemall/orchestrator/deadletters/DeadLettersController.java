@@ -60,14 +60,17 @@ class DeadLettersController {
 
     /// Lists the newest letters first. Services that do not respond are skipped, and the response
     /// names them in `unavailable`.
+    ///
+    /// @param topic the source topic to filter by
+    /// @param status the status to filter by
+    /// @param q a record key, message ID, message type, or part of the error or payload
     @Operation(
-            summary = "Search the dead letters of all services",
+            summary = "List dead letters",
             description =
                     """
-                    The newest dead letter comes first. `q` is a key, a message's id, a type, or a
-                    part of the error or the payload. The payload is cut after 8,000 characters.
-                    `unavailable` lists the services that did not answer, and the answer is 503 if
-                    none answered.
+                    Returns dead letters from all services, newest first. Payloads are truncated to
+                    8,000 characters. `unavailable` lists services that did not respond. Returns 503
+                    if none responded.
                     """)
     @RolesAllowed("ADMIN")
     @GetMapping
@@ -120,14 +123,14 @@ class DeadLettersController {
         return pages;
     }
 
+    /// @param id the dead letter ID
     @Operation(
-            summary = "Handle a dead letter again",
+            summary = "Redrive a dead letter",
             description =
                     """
-                    The dead letter is then `REDRIVEN`, or still `WAITING` with the new `error`
-                    among its `actions`. Repeating a successful redrive has no effect, and a
-                    discarded letter gets `WRONG_STATUS`. The answer is 503 if its service may be
-                    down.
+                    Reprocesses the message. It becomes `REDRIVEN`, or stays `WAITING` with the new
+                    `error` in `actions`. Retrying a successful redrive has no effect. Returns
+                    `WRONG_STATUS` if it was discarded, and 503 if its service may be unavailable.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes({"404 NOT_FOUND", "409 WRONG_STATUS"})
@@ -139,12 +142,13 @@ class DeadLettersController {
         return decide(id, service -> service.redrive(id), authorization);
     }
 
+    /// @param id the dead letter ID
     @Operation(
             summary = "Discard a dead letter",
             description =
                     """
-                    The call can be repeated, and a redriven letter gets `WRONG_STATUS`. The answer
-                    is 503 if its service may be down.
+                    This endpoint is idempotent. Returns `WRONG_STATUS` if the message was redriven,
+                    and 503 if its service may be unavailable.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes({"404 NOT_FOUND", "409 WRONG_STATUS"})
@@ -157,7 +161,7 @@ class DeadLettersController {
         return decide(id, service -> service.discard(id, body), authorization);
     }
 
-    /// Asks one service after the other, because the id does not say which one has the letter.
+    /// Tries each service, because the ID does not identify the dead letter's owner.
     private DeadLetterView decide(
             UUID id, Function<DeadLetterApi, DeadLetterView> decision, String authorization) {
         int withoutLetter = 0;
@@ -179,7 +183,7 @@ class DeadLettersController {
                 : new ProblemException(CommonProblem.NOT_FOUND, "There is no dead letter " + id);
     }
 
-    /// Makes a service's refusal the answer to this request.
+    /// Propagates a service's 4xx error to the client.
     private static ProblemException forwarded(HttpClientErrorException refusal) {
         var document = JsonMapper.shared().readTree(refusal.getResponseBodyAsByteArray());
         return new ProblemException(
@@ -195,7 +199,7 @@ class DeadLettersController {
         log.atWarn()
                 .addKeyValue("target", service.id())
                 .addKeyValue("reason", e.toString())
-                .log("dead letters not read");
+                .log("failed to fetch dead letters");
     }
 
     private static ProblemException unavailable() {
@@ -203,7 +207,11 @@ class DeadLettersController {
                 CommonProblem.SERVICE_UNAVAILABLE, "Not all services can be reached");
     }
 
-    /// @param unavailable services whose letters are missing
+    /// One page of dead letters from all services.
+    ///
+    /// @param content the dead letters on this page
+    /// @param page the pagination details
+    /// @param unavailable the services that did not respond
     record DeadLetterPage(
             List<DeadLetterView> content, PageOf.Page page, List<String> unavailable) {}
 }

@@ -1,4 +1,4 @@
-/// The dead letters of all services in one list. Each service keeps its own.
+/// Aggregates the dead letters of all services. Each service stores its own.
 @ApplicationModule(allowedDependencies = {})
 @NullMarked
 package com.winemall.orchestrator.deadletters;

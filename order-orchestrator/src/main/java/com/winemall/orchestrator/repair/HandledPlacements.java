@@ -22,8 +22,8 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.springframework.kafka.core.KafkaAdmin;
 import org.springframework.stereotype.Component;
 
-/// Reads again the `OrderPlaced` events that the sagas' consumer has already handled. It neither
-/// joins that consumer's group nor moves its offsets.
+/// Replays the `OrderPlaced` events that the saga consumer has already handled, without joining its
+/// consumer group or moving its offsets.
 @Component
 class HandledPlacements {
 
@@ -38,8 +38,8 @@ class HandledPlacements {
         this.codec = codec;
     }
 
-    /// @param batches gets the events that were sent in this period, a poll at a time
-    /// @throws org.apache.kafka.common.KafkaException if Kafka does not answer
+    /// @param batches the callback that receives this period's events, one poll at a time
+    /// @throws org.apache.kafka.common.KafkaException if Kafka is unavailable
     void read(Instant from, Instant until, Consumer<List<OrderPlaced>> batches) {
         Map<String, Object> settings = new HashMap<>(kafka.getConfigurationProperties());
         settings.put(ConsumerConfig.GROUP_ID_CONFIG, GROUP);
@@ -101,7 +101,7 @@ class HandledPlacements {
                     ? Stream.of(placed)
                     : Stream.empty();
         } catch (MalformedMessage _) {
-            // The sagas' consumer has made a dead letter of it.
+            // The saga consumer has dead-lettered it.
             return Stream.empty();
         }
     }

@@ -58,7 +58,7 @@ class LostSagas implements Comparison {
                                     it.noticedAt().plus(MARGIN),
                                     this::keepThoseWithoutSaga));
         } catch (KafkaException e) {
-            log.atWarn().setCause(e).log("order events not read from Kafka");
+            log.atWarn().setCause(e).log("failed to read order events from Kafka");
             return Check.notRun(RULE, "no answer: " + e.getClass().getSimpleName());
         }
         jdbc.sql(

@@ -32,11 +32,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/// Makes all services agree about an order, whichever of them has lost a transaction. There are two
-/// ways, and each settles all findings about the order at once:
+/// Reconciles an order across services after any of them has lost a transaction. Either repair
+/// resolves all of the order's findings:
 ///
-/// - The order is **kept**, if the provider has its money. Stock, coupon and saga follow the order.
-/// - The order **ends**, unless it has left the shop. Everything that it has is given back.
+/// - **Keep** it, if the provider has the payment. Stock, coupon and saga are rolled forward.
+/// - **End** it, unless it has left the shop. Every step is compensated.
 @Component
 class OrderRepair implements Repair {
 

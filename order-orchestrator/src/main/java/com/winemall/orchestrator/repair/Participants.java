@@ -23,10 +23,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The parts that the other services take in the repair of an order. Each call can be repeated, and
-/// throws [org.springframework.web.client.RestClientException] if it fails.
+/// The client for the other services' steps in an order repair. Each request is idempotent, and
+/// throws [org.springframework.web.client.RestClientException] on failure.
 ///
-/// @param authorization the operator's header
+/// @param authorization the operator's `Authorization` header
 record Participants(ServiceClients clients, String authorization) {
 
     OrderAndMoney find(OrderId id) {
@@ -44,9 +44,9 @@ record Participants(ServiceClients clients, String authorization) {
         return new OrderTrace(customer.orElse(null), stock.lines(), coupon.couponCode());
     }
 
-    /// Returns the last orders that have got units of a wine, the newest first.
+    /// Returns the most recent orders that hold units of a wine, newest first.
     ///
-    /// @param sale from which they got them; null for the shelf
+    /// @param sale the sale that supplied them; null for general stock
     List<OrderId> buyers(ProductId wine, @Nullable SaleId sale) {
         return stock().buyers(wine.value(), sale == null ? null : sale.value()).stream()
                 .map(OrderId::new)
@@ -81,7 +81,8 @@ record Participants(ServiceClients clients, String authorization) {
         orders().keep(id.value(), new KeepOrder(stock.givenUp(), stock.restocked()));
     }
 
-    /// @param customer null if no service knows the customer; only the money is returned then
+    /// @param customer the customer ID; null if no service knows it, in which case only the payment
+    ///   is returned
     void endOrder(
             OrderId id, @Nullable CustomerId customer, List<OrderLine> lines, String message) {
         orders().end(id.value(), new EndOrder(customer, lines, message));

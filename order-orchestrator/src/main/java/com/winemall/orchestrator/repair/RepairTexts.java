@@ -12,7 +12,7 @@ import com.winemall.settings.ShopSettings;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// The words of an order's repairs, for operators and for customers.
+/// The order repair messages for operators and customers.
 final class RepairTexts {
 
     private static final Messages TEXTS = Messages.named("order-repair");

@@ -1,5 +1,4 @@
-/// The repairs of an order about which the services disagree (ADR 69). Start reading at
-/// [OrderRepair].
+/// Repairs orders that are inconsistent across services (ADR 69). Start with [OrderRepair].
 @ApplicationModule(allowedDependencies = {"saga"})
 @NullMarked
 package com.winemall.orchestrator.repair;

@@ -2,10 +2,10 @@ package com.winemall.orchestrator.saga;
 
 import java.util.Optional;
 
-/// The commands that a participant has not read yet.
+/// Reports the Kafka consumer lag of a saga participant.
 public interface ConsumerLag {
 
-    /// Returns within a few seconds, even if Kafka does not answer.
+    /// Returns within a few seconds, even if Kafka is unavailable.
     ///
     /// @return a description of the backlog for operators; empty if the participant's consumer is
     ///   running and has read all commands

@@ -59,12 +59,13 @@ import java.util.function.Function;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.stereotype.Component;
 
-/// Decides what a message does to a saga: the new state, the commands and outcomes to send, the log
-/// entries. Pure: no clock, no randomness, no I/O.
+/// The saga's state machine. Given a saga and a message, it returns the next state, the commands
+/// and outcomes to send, and the log entries. It is a pure function (no clock, randomness or I/O),
+/// and therefore thread-safe.
 ///
-/// If a participant refuses a command, the steps before it are compensated. If a participant does
-/// not reply, the command is sent again, with growing delays, as long as the stock is held.
-/// Compensation is repeated until it succeeds.
+/// A rejected command triggers compensation of the earlier steps. A command that times out is
+/// retried with exponential backoff while the stock hold lasts. Compensations are retried until
+/// they succeed.
 @Component
 public final class Decider {
 
@@ -112,6 +113,8 @@ public final class Decider {
         return transition.changed();
     }
 
+    /// Applies one message to a saga. Duplicate and stale messages leave it unchanged.
+    ///
     /// @throws IllegalStateException if the message is impossible in the saga's state
     public Decision decide(Saga saga, SagaMessage message, Instant now) {
         var transition = new Transition(saga, definitionOf(saga), times, now);
@@ -158,7 +161,7 @@ public final class Decider {
             case StockAwaited awaited -> transition.awaitStock(awaited);
             case StockRejected(_, _, var reason, var shortages) ->
                     transition.refused(reply, reason, shortages, null);
-            // The coupon was valid when the order became a backorder. The order goes on without it,
+            // The coupon was valid when the order was backordered. The order continues without it,
             // and the customer decides whether to pay the full price.
             case CouponRejected _ when saga.hasWaitedForUnits() -> {
                 transition.stepEnded(pending.step());
@@ -175,8 +178,8 @@ public final class Decider {
         return transition.changed();
     }
 
-    /// Ends the order in any step, because its stock can no longer be committed. A paid order only
-    /// gets this message late, after a repair has given it other units.
+    /// Cancels the order at any step, because its stock can no longer be committed. For a paid
+    /// order the message is stale: a repair has already assigned other units.
     private static Decision stockTaken(Saga saga, Transition transition, StockTaken reply) {
         if (saga.cancellation() != null || saga.state() == SagaState.ORDER_PAID) {
             transition.log().addStale(reply);
@@ -202,7 +205,7 @@ public final class Decider {
         transition.log().add(event);
         switch (event) {
             case PaymentExtended extended -> {
-                // In other states the deadline has no meaning any more.
+                // The deadline is irrelevant in other states.
                 if (saga.state() == SagaState.ORDER_COMPLETED) {
                     transition.extend(extended.paymentDueAt(), extended.heldUntil());
                 }
@@ -237,10 +240,10 @@ public final class Decider {
         return transition.changed();
     }
 
-    /// Whether the saga has handled this event before. Comparing versions is not enough: an
-    /// authorisation or the end of an order must be handled even if a newer event, such as an
-    /// extension or the refund, arrived before it. Also, a repeated authorisation carries the
-    /// order's current version, so it may look new.
+    /// Detects duplicate events (idempotent consumer). Comparing versions is not enough: an
+    /// authorisation or the end of an order must be handled even if it arrives out of order, after
+    /// a newer extension or refund. A resent authorisation also carries the current order version,
+    /// so it may look new.
     private static boolean wasUsed(Saga saga, OrderEvent event) {
         boolean isOld = event.version() <= saga.orderVersion();
         var state = saga.state();
@@ -319,7 +322,7 @@ public final class Decider {
         if (saga.pending() == null) {
             transition.republishOutcome();
         } else if (transition.isOverdue()) {
-            // The participant may have carried out the command, so this step is compensated, too.
+            // The participant may have executed the command, so this step is compensated too.
             transition.cancelOverdue();
         } else {
             transition.resend();

@@ -3,9 +3,9 @@ package com.winemall.orchestrator.saga;
 import com.winemall.contracts.Message;
 import java.util.List;
 
-/// The result of one message.
+/// The immutable result of applying one message to a saga.
 ///
-/// @param saga after the message
+/// @param saga the resulting saga
 /// @param messages commands and outcomes to send
 /// @param log entries to append to the saga's log
 public record Decision(Saga saga, Verdict verdict, List<Message> messages, List<LogEntry> log) {
@@ -21,11 +21,11 @@ public record Decision(Saga saga, Verdict verdict, List<Message> messages, List<
 
     public enum Verdict {
         CHANGED,
-        /// The message was handled before. The pending command or the outcome is sent again.
+        /// The message is a duplicate. The pending command or the outcome is resent.
         REPEATED,
-        /// The message is passed on to another service, and the saga itself is unchanged.
+        /// The message is relayed to another service, and the saga is unchanged.
         RELAYED,
-        /// The saga does not wait for this message.
+        /// The saga is not waiting for this message.
         STALE,
         /// The operator's request is not possible in this state.
         REFUSED

@@ -1,6 +1,6 @@
 package com.winemall.orchestrator.saga;
 
-/// Whether a command carries out its step or compensates it.
+/// Whether a command executes its step or compensates it.
 public enum Direction {
     FORWARD,
     COMPENSATE

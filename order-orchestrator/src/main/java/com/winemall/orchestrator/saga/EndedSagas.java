@@ -9,8 +9,8 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.springframework.stereotype.Component;
 
-/// How many sagas ended in each minute of the last hour. Each instance remembers what it counted,
-/// so only the last minutes are read again.
+/// Counts finished sagas per minute over the last hour. Each instance caches its counts and queries
+/// only the latest minutes. Thread-safe.
 @Component
 public class EndedSagas {
 
@@ -23,7 +23,7 @@ public class EndedSagas {
         this.queries = queries;
     }
 
-    /// Oldest first; the last minute is still going on.
+    /// Returns the counts, oldest first. The last minute is incomplete.
     public synchronized List<Minute> lastHour(Instant now) {
         var current = now.truncatedTo(ChronoUnit.MINUTES);
         var first = current.minus(Duration.ofMinutes(MINUTES - 1));

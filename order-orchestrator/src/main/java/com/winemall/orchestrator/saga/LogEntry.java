@@ -8,11 +8,17 @@ import org.jspecify.annotations.Nullable;
 
 /// A row of `saga_log`.
 ///
-/// @param state of the saga afterwards
-/// @param attempt of the command, from 1
-/// @param note written by an operator
-/// @param actor the operator
+/// @param kind the entry type
+/// @param state the saga state after this entry
+/// @param step the saga step name
+/// @param direction whether the step was executed or compensated
+/// @param commandId the ID of the related command
+/// @param attempt the command's attempt number, starting at 1
+/// @param reason the cancellation reason, if any
+/// @param note the operator's note
+/// @param actor the operator who performed the action
 /// @param message the reply or event that was received
+/// @param at the time of the entry
 public record LogEntry(
         Kind kind,
         SagaState state,
@@ -40,9 +46,9 @@ public record LogEntry(
                 kind, saga.state(), step, null, command, null, null, null, null, message, now);
     }
 
-    /// An entry about an event that was lost, and that a repair has added.
+    /// Creates the entry for a lost event that a repair has republished.
     ///
-    /// @param at when the event happened, which is before the entries that were added meanwhile
+    /// @param at the original event time, which precedes the entries added since
     static LogEntry republished(Saga saga, Message event, Instant at) {
         return of(Kind.ORDER, saga, REPUBLISHED, null, event, at);
     }
@@ -60,7 +66,7 @@ public record LogEntry(
         /// The order was cancelled, because the customer would have had too little time to pay.
         OVERDUE,
         OPERATOR,
-        /// An event of order-service.
+        /// An event from order-service.
         ORDER,
         OUTCOME
     }

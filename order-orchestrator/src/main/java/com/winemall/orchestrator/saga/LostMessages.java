@@ -12,7 +12,7 @@ import java.util.Set;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Makes up for the lost messages that neither the saga nor order-service repeats by itself.
+/// Recovers lost messages that neither the saga nor order-service retries automatically.
 @Component
 @Transactional
 public class LostMessages {
@@ -44,10 +44,10 @@ public class LostMessages {
         outbox.add(SagaOutgoing.of(outcome));
     }
 
-    /// Adds the events that the saga's log lacks. They cannot be compared one by one, so if the log
-    /// has fewer events of a type, the newest ones are taken to be missing.
+    /// Backfills events missing from the saga log. Events cannot be matched individually, so if the
+    /// log has too few of a type, the newest are assumed missing.
     ///
-    /// @param events all that order-service can republish, the oldest first
+    /// @param events all events that order-service can republish, oldest first
     public void completeTimeline(OrderId order, List<RepublishedEvent> events) {
         var saga = sagas.lock(Set.of(order)).get(order);
         if (saga == null) {

@@ -39,7 +39,7 @@ public class OperatorHandler {
         return decision.changed();
     }
 
-    /// Returns what [#handle] would decide now, without storing or sending anything.
+    /// Performs a dry run of [#handle], which stores and sends nothing.
     ///
     /// @return empty if there is no such saga
     @Transactional(readOnly = true)

@@ -1,8 +1,8 @@
 package com.winemall.orchestrator.saga;
 
-/// A service that receives commands.
+/// A saga participant: a service that executes commands.
 ///
-/// @param consumer the name of the listener that reads them
+/// @param consumer the name of its Kafka listener
 public record Participant(String service, String consumer) {
 
     /// The listener's consumer group.

@@ -26,7 +26,8 @@ import com.winemall.orchestrator.saga.Stage.Milestone;
 import java.util.List;
 import java.util.Objects;
 
-/// The steps of an order, and the compensation of each step.
+/// Defines the orchestrated saga that places an order: its steps and their compensating
+/// transactions. [Decider] executes the definition. Immutable and thread-safe.
 public final class PlaceOrderSaga {
 
     static final String CHECK_COUPON = "check-coupon";
@@ -43,21 +44,21 @@ public final class PlaceOrderSaga {
         this.times = times;
     }
 
-    /// All versions that stored sagas may have been started with. New sagas get the last one.
+    /// Returns every definition version that a stored saga may use. New sagas use the last one.
     public List<SagaDefinition> definitions() {
         var canceled = new Milestone(SagaState.ORDER_CANCELED, PlaceOrderSaga::canceled);
         return List.of(new SagaDefinition("place-order", 1, stages(), canceled));
     }
 
-    /// Whether the order has a coupon and may wait for stock. Its coupon is checked first, so that
-    /// a wrong coupon is refused at once and not after days of waiting.
+    /// Whether the order has a coupon and may be backordered. Its coupon is checked first, so that
+    /// an invalid one fails fast instead of after days of waiting.
     private static boolean mayWaitWithCoupon(OrderPlaced order) {
         return order.couponCode() != null && order.whenOutOfStock() == WhenOutOfStock.BACKORDER;
     }
 
-    /// Stock comes first because it runs out. The coupon comes second because its discount depends
-    /// on the prices at which the stock was reserved. After ORDER_COMPLETED the customer pays; the
-    /// money is captured only after the stock is committed.
+    /// Stock comes first because it can sell out. The coupon follows because its discount depends
+    /// on the reserved prices. The customer pays after ORDER_COMPLETED. Committing the stock is the
+    /// pivot transaction: the payment is captured only after it succeeds.
     private List<Stage> stages() {
         return List.of(
                 Step.named(CHECK_COUPON, CHECK, COUPONS)

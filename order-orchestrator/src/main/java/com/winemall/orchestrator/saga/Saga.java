@@ -17,19 +17,19 @@ import java.time.ZoneId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The saga of one order.
+/// An immutable snapshot of one order's saga.
 ///
-/// @param definitionVersion of the [SagaDefinition] it was started with
+/// @param definitionVersion the version of the [SagaDefinition] it started with
 /// @param startedSteps steps whose command was sent and that are not compensated yet, oldest first
-/// @param pending the command that waits for its reply
-/// @param dueAt when [SagaTimer] acts if no message arrives before
-/// @param answered the command whose reply was used last
-/// @param discount in minor units
-/// @param couponMinimum the subtotal that the redeemed coupon demands, in minor units
-/// @param paymentDueAt the customer's deadline
+/// @param pending the command awaiting a reply
+/// @param dueAt the time at which [SagaTimer] fires unless a message arrives first
+/// @param answered the ID of the command whose reply was applied last
+/// @param discount the coupon discount, in minor units
+/// @param couponMinimum the redeemed coupon's minimum subtotal, in minor units
+/// @param paymentDueAt the payment deadline
 /// @param paused whether an operator has paused the saga, which then sends no commands
-/// @param orderVersion of the newest order event that was used
-/// @param version incremented with each change
+/// @param orderVersion the version of the newest order event applied
+/// @param version the saga version, incremented on each change
 public record Saga(
         int definitionVersion,
         OrderPlaced order,
@@ -68,7 +68,8 @@ public record Saga(
                         .reduce(0, Math::addExact);
     }
 
-    /// In minor units. Known once stock is reserved, because it depends on prices and pack sizes.
+    /// The delivery cost in minor units. It depends on prices and pack sizes, so it is 0 until
+    /// stock is reserved.
     public long deliveryCost() {
         var rate = order.delivery();
         return rate == null || reservation == null
@@ -106,10 +107,13 @@ public record Saga(
         return state == SagaState.ORDER_CANCELED || state == SagaState.ORDER_PAID;
     }
 
-    /// A command that was sent.
+    /// A saga command that is awaiting its reply.
     ///
-    /// @param attempts how often it was sent; 0 if the saga was paused before the first time
-    /// @param since when it became pending
+    /// @param commandId the command ID
+    /// @param step the saga step name
+    /// @param direction whether the command executes or compensates the step
+    /// @param attempts the number of times sent; 0 if the saga was paused before the first attempt
+    /// @param since when the command became pending
     public record Pending(
             CommandId commandId, String step, Direction direction, int attempts, Instant since) {
 
@@ -131,9 +135,9 @@ public record Saga(
 
     /// Why the order is cancelled.
     ///
-    /// @param note written by the customer or an operator
-    /// @param writtenOff units of the order that do not come back
-    /// @param message what an operator wrote for the customer
+    /// @param note the customer's or operator's note
+    /// @param writtenOff the units that are not restocked
+    /// @param message the operator's message to the customer
     public record Cancellation(
             CancelReason reason,
             List<Shortage> shortages,

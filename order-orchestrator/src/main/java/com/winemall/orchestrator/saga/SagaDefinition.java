@@ -7,8 +7,8 @@ import java.util.stream.Stream;
 
 /// The steps and milestones of a saga, in order.
 ///
-/// @param version stored with each saga, which keeps the definition it was started with
-/// @param canceled where the saga ends when all steps are compensated
+/// @param version the definition version. A running saga keeps the version it started with
+/// @param canceled the final milestone once all steps are compensated
 public record SagaDefinition(String name, int version, List<Stage> stages, Milestone canceled) {
 
     /// @throws IllegalArgumentException if a step after the pivot may be refused, if two steps have

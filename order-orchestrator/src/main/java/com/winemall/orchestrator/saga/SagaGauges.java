@@ -12,7 +12,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.springframework.stereotype.Component;
 
-/// Metrics of the sagas that have not ended.
+/// Gauges for in-flight sagas.
 @Component
 class SagaGauges {
 

@@ -19,8 +19,10 @@ import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Handles a batch of messages in one transaction: locks their sagas, lets the [Decider] decide
-/// each message, and stores the results with one statement for each table.
+/// Handles a batch of messages in one transaction: locks their sagas, runs the [Decider] on each
+/// message, and stores the results in batched statements.
+///
+/// Thread-safe: pessimistic row locks serialise changes to a saga, across instances too.
 @Component
 @Transactional
 public class SagaHandler {
@@ -39,7 +41,10 @@ public class SagaHandler {
         this.clock = clock;
     }
 
+    /// Applies the messages in order. The caller sends the resulting commands and outcomes.
+    ///
     /// @return one decision for each message, in order; empty if the order has no saga
+    /// @throws IllegalStateException if a message is impossible in its saga's state
     public List<Optional<Decision>> handle(List<? extends SagaMessage> messages) {
         var now = clock.instant();
         var orders = messages.stream().map(SagaMessage::orderId).collect(Collectors.toSet());
@@ -87,8 +92,8 @@ public class SagaHandler {
         var text =
                 switch (decision.verdict()) {
                     case CHANGED -> "saga transition";
-                    case REPEATED -> "duplicate message: commands and outcomes are sent again";
-                    case RELAYED -> "message passed on";
+                    case REPEATED -> "duplicate message; resending commands and outcomes";
+                    case RELAYED -> "message relayed";
                     case STALE -> "stale message ignored";
                     case REFUSED -> "operator request refused";
                 };

@@ -6,7 +6,7 @@ import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.reply.SagaReply;
 import org.jspecify.annotations.Nullable;
 
-/// What can change a saga.
+/// An input to the saga's state machine.
 public sealed interface SagaMessage {
 
     OrderId orderId();
@@ -47,11 +47,11 @@ public sealed interface SagaMessage {
     /// [Saga#dueAt] has passed.
     record Timeout(OrderId orderId) implements SagaMessage {}
 
-    /// An operator called `/api/sagas`.
+    /// An operator's request to `/api/sagas`.
     ///
     /// @param actor the operator's name and id
-    /// @param reason for colleagues
-    /// @param message for the customer of an order that is cancelled
+    /// @param reason the internal reason, for staff
+    /// @param message the cancellation message for the customer
     record OperatorRequest(
             OrderId orderId,
             OperatorAction action,
@@ -61,9 +61,9 @@ public sealed interface SagaMessage {
             implements SagaMessage {}
 
     enum OperatorAction {
-        /// Send the pending command again.
+        /// Retry the pending command.
         RETRY,
-        /// Cancel the order and compensate what was done.
+        /// Cancel the order and compensate its steps.
         CANCEL,
         /// Send no command until the saga is resumed.
         PAUSE,

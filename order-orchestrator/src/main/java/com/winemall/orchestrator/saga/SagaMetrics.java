@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/// The duration of each step, and how sagas end.
+/// Records step latencies and saga outcomes.
 @Component
 class SagaMetrics {
 

@@ -2,8 +2,8 @@ package com.winemall.orchestrator.saga;
 
 import com.winemall.contracts.OrderId;
 
-/// There is no saga for this order, or the transaction that starts it is not committed yet. Kafka
-/// listeners retry before they give up the event.
+/// Thrown if an order has no saga, or the transaction that starts it has not committed yet. Kafka
+/// listeners retry before they dead-letter the event.
 public class SagaNotFound extends RuntimeException {
 
     private static final long serialVersionUID = 1;

@@ -12,13 +12,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// The topic and the message id of what a saga sends.
+/// Assigns a topic and a message ID to a saga's outgoing messages.
 public final class SagaOutgoing {
 
     private SagaOutgoing() {}
 
-    /// Returns the messages that the decisions on a poll send. Each continues the trace of the
-    /// message that caused it.
+    /// Returns the outgoing messages for one Kafka poll. Each continues the trace of the message
+    /// that caused it.
     public static List<Outgoing> of(
             List<? extends Received<?>> poll, List<Optional<Decision>> decisions) {
         List<Outgoing> outgoing = new ArrayList<>();
@@ -33,7 +33,7 @@ public final class SagaOutgoing {
         return outgoing;
     }
 
-    /// The id stays the same when the message is sent again.
+    /// The message ID is deterministic, so a retry has the same one.
     public static Outgoing of(Message message) {
         return switch (message) {
             case ProductCommand command ->

@@ -17,9 +17,9 @@ public interface SagaQueries {
 
     List<LogEntry> log(OrderId orderId);
 
-    /// Newest first, without archived sagas.
+    /// Searches unarchived sagas, newest first.
     ///
-    /// @param after the list starts behind this order; null for the newest
+    /// @param after the pagination cursor (exclusive); null for the first page
     List<Entry> search(Search search, Instant now, @Nullable OrderId after, long offset, int size);
 
     long count(Search search, Instant now);
@@ -30,9 +30,13 @@ public interface SagaQueries {
     /// Counts the sagas that ended, by minute. Minutes in which none ended are left out.
     List<Minute> ended(Instant since);
 
+    /// The outcomes of the sagas that ended in one minute.
+    ///
     /// @param at the start of the minute
-    /// @param notPaidInTime orders that ended because their payment deadline passed
-    /// @param cancelled orders that ended for a reason other than the deadline or missing stock
+    /// @param paid the number of paid orders
+    /// @param notPaidInTime the number of orders whose payment deadline expired
+    /// @param outOfStock the number of orders cancelled for lack of stock
+    /// @param cancelled the number of orders cancelled for any other reason
     record Minute(Instant at, long paid, long notPaidInTime, long outOfStock, long cancelled) {}
 
     /// @param oldest when the oldest saga was started
@@ -40,8 +44,8 @@ public interface SagaQueries {
 
     record Entry(Saga saga, Instant createdAt, Instant updatedAt) {}
 
-    /// @param text the id of an order or its last eight characters, the id of a customer or a
-    ///   product, a coupon code, or a part of a wine's name or of a cancellation's note
+    /// @param text the search text: an order ID or its last eight characters, a customer or product
+    ///   ID, a coupon code, or part of a wine name or cancellation note
     record Search(
             @Nullable SagaState state,
             @Nullable Boolean stuck,

@@ -16,13 +16,13 @@ import java.util.Set;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Puts a saga into a state that no message could bring it to, after it or its order has lost a
-/// transaction. A saga that is lost altogether is made again.
+/// Forces a saga into a state that no message could reach, after the saga or its order has lost a
+/// transaction. A missing saga is recreated.
 @Component
 @Transactional
 public class SagaRepairHandler {
 
-    /// Consumers ignore an outcome unless its version is above all that the saga has published.
+    /// Consumers ignore an outcome unless its version exceeds every version already published.
     private static final int LOST_VERSIONS_MAX = 1_000;
 
     private static final String NOTE = "repair of a finding of the audit";
@@ -48,8 +48,8 @@ public class SagaRepairHandler {
 
     /// Ends the saga of an order that is paid and has its stock. Nothing is sent.
     ///
-    /// @param lines and `discount` are used if the saga has no prices yet
-    /// @param seenVersion of the last outcome that the order has applied
+    /// @param lines the priced lines, used with `discount` if the saga has no prices yet
+    /// @param seenVersion the version of the last outcome that the order applied
     public void markPaid(
             OrderPlaced order,
             List<PricedLine> lines,
@@ -98,7 +98,7 @@ public class SagaRepairHandler {
     /// The pause lets the caller end the order first. The saga ignores the order's request to
     /// cancel it, which would otherwise compensate only the steps that it knows of.
     ///
-    /// @param seenVersion of the last outcome that the order has applied
+    /// @param seenVersion the version of the last outcome that the order applied
     public void cancelPaused(OrderPlaced order, Cancellation why, long seenVersion, String actor) {
         var now = clock.instant();
         var before = findOrStart(order, now);

@@ -17,7 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
-/// Handles sagas whose [Saga#dueAt] the [ResendWatermark] has passed.
+/// Fires the timeout of each saga once the [ResendWatermark] passes its [Saga#dueAt].
 @Component
 class SagaTimer implements PollingJob {
 

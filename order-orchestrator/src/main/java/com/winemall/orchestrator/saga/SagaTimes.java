@@ -5,14 +5,14 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
-/// Timeouts of a saga. Only `winemall.saga.margin` is a setting.
+/// Saga timeouts and retry backoff. Only `winemall.saga.margin` is configurable.
 ///
-/// @param budget how long the steps may take together; added to the duration of the stock's hold
-/// @param margin between the payment deadline and the end of the hold, for clock skew and for
-///   committing the stock after the payment
-/// @param replyTimeout the wait before a command is sent again; doubles with each attempt
-/// @param replyTimeoutMax the limit of that doubling
-/// @param backorderReplyTimeoutMax the limit while the order is backordered
+/// @param budget the time budget for all steps, added to the stock hold
+/// @param margin the gap between the payment deadline and the hold's expiry, which allows for clock
+///   skew and for committing the stock
+/// @param replyTimeout the initial retry delay, doubled on each attempt (exponential backoff)
+/// @param replyTimeoutMax the maximum retry delay
+/// @param backorderReplyTimeoutMax the maximum retry delay for a backorder
 @ConfigurationProperties("winemall.saga")
 public record SagaTimes(
         Duration budget,

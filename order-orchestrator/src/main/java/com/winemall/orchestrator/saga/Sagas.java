@@ -7,11 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// The stored sagas and their logs.
+/// The repository of sagas and their logs. Locks are pessimistic row locks, held until the caller's
+/// transaction ends.
 public interface Sagas {
 
-    /// Locks the sagas of these orders, in the order of their ids. Orders without a saga are
-    /// missing in the result. Archived sagas are restored.
+    /// Locks these orders' sagas in ID order, to avoid deadlocks. Orders without a saga are
+    /// omitted. Archived sagas are restored.
     Map<OrderId, Saga> lock(Set<OrderId> orders);
 
     /// Locks sagas whose [Saga#dueAt] is not after this time, and skips those that are locked

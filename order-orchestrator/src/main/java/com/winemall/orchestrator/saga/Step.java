@@ -7,13 +7,14 @@ import java.util.Locale;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
 
-/// A command to a participant, and the command that compensates it.
+/// A saga step: a command to a participant, and its compensating command.
 ///
-/// @param name stored with running sagas
-/// @param condition whether an order has the step
-/// @param state of the saga while the command is pending
-/// @param compensatingState of the saga while the compensation is pending
-/// @param compensation must succeed whether the command was carried out or not
+/// @param name the step name, which is persisted with running sagas
+/// @param condition whether the step applies to an order
+/// @param state the saga state while the command is pending
+/// @param compensatingState the saga state while the compensation is pending
+/// @param compensation the compensating command, which must succeed whether or not the step was
+///   executed
 public record Step(
         String name,
         Predicate<Saga> condition,
@@ -25,7 +26,7 @@ public record Step(
         BiFunction<Saga, CommandId, Message> compensation)
         implements Stage {
 
-    /// Begins a step that every order has.
+    /// Starts building a step, which is unconditional by default.
     static Named named(String name, Kind kind, Participant participant) {
         return new Named(name, kind, participant, _ -> true);
     }
@@ -38,7 +39,7 @@ public record Step(
         };
     }
 
-    /// Returns the id of the step's command, which stays the same when the command is sent again.
+    /// Returns a deterministic command ID, which is stable across retries.
     CommandId commandId(OrderId order, Direction direction) {
         return new CommandId(order + "/" + name + "/" + direction.name().toLowerCase(Locale.ROOT));
     }
@@ -51,17 +52,17 @@ public record Step(
     }
 
     public enum Kind {
-        /// The step may be refused. It changes nothing, so it is not compensated.
+        /// A read-only check. It may be rejected, and needs no compensation.
         CHECK,
-        /// The step may be refused, and is compensated when a later step fails.
+        /// A compensatable transaction. It may be rejected, and is undone if a later step fails.
         COMPENSATABLE,
-        /// The last step that may be refused.
+        /// The pivot transaction: the last step that may be rejected.
         PIVOT,
-        /// The step cannot be refused, only delayed.
+        /// A retriable transaction. It can be delayed, but never rejected.
         RETRIABLE
     }
 
-    /// A step without its command.
+    /// The builder stage that takes the command.
     record Named(String name, Kind kind, Participant participant, Predicate<Saga> condition) {
 
         Named when(Predicate<Saga> onlyIf) {
@@ -73,7 +74,7 @@ public record Step(
         }
     }
 
-    /// A step without its compensation.
+    /// The builder stage that takes the compensation.
     record Sending(Named step, BiFunction<Saga, CommandId, Message> command, SagaState state) {
 
         Step compensatedBy(

@@ -12,11 +12,11 @@ import com.winemall.contracts.reply.StockReply.StockReduced;
 import java.time.Instant;
 import java.util.List;
 
-/// Passes the reduction of an order on to product-service, and its reply back. The saga itself is
-/// unchanged: the command states what the order has left, so it may arrive at any time and more
-/// than once. order-service repeats its event until it gets the reply.
+/// Relays a partial cancellation to product-service, and its reply back, without changing the saga.
+/// The command states the remaining quantities, so it is idempotent and may arrive at any time.
+/// order-service resends its event until it gets the reply.
 ///
-/// If the order has become too small for its coupon, the coupon is returned to the customer, too.
+/// If the order falls below its coupon's minimum subtotal, the coupon is returned too.
 final class StockReductions {
 
     static final String STEP = "reduce-stock";
@@ -26,8 +26,8 @@ final class StockReductions {
     private StockReductions() {}
 
     static Decision requested(Saga saga, OrderReduced event, Instant now) {
-        // A paused saga sends no command. order-service repeats the event, so the commands are sent
-        // after the pause.
+        // A paused saga sends no commands. order-service resends the event, so they go out after
+        // the saga resumes.
         return relayed(
                 saga,
                 saga.paused() ? List.of() : commands(saga, event),

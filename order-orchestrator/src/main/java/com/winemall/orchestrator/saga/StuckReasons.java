@@ -13,7 +13,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/// Explains to operators why a saga does not proceed.
+/// Explains to operators why a saga is stuck.
 @Component
 public class StuckReasons {
 

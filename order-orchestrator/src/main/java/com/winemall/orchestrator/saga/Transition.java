@@ -20,8 +20,8 @@ import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// A mutable copy of a saga while the [Decider] decides one message, with the messages and log
-/// entries that result.
+/// A mutable copy of a saga that collects outgoing messages and log entries while the [Decider]
+/// handles one message. Not thread-safe.
 final class Transition {
 
     private final Saga before;
@@ -88,7 +88,7 @@ final class Transition {
         return new Decision(before, verdict, List.of(), log.entries(before));
     }
 
-    /// Sends the pending command, or the outcome, once more.
+    /// Resends the pending command or the outcome, in response to a duplicate message.
     Decision repeated() {
         List<Message> again = new ArrayList<>();
         var command = before.pending();
@@ -150,8 +150,8 @@ final class Transition {
         return definition.step(command.step());
     }
 
-    /// The order is backordered. The command stays pending and is sent again at growing intervals,
-    /// in case the final reply is lost.
+    /// Backorders the order. The command stays pending and is retried with exponential backoff, in
+    /// case the final reply is lost.
     void awaitStock(StockAwaited awaited) {
         var command = Objects.requireNonNull(pending);
         int attempts = state == SagaState.AWAIT_STOCK ? command.attempts() : 1;
@@ -270,8 +270,8 @@ final class Transition {
         cancel(Cancellation.of(reason, null, null, now));
     }
 
-    /// Compensates the started steps, last step first. A participant that does not reply goes last:
-    /// it may not reply to the compensation either, and must not delay the others.
+    /// Compensates the started steps in reverse order. An unresponsive participant goes last, so
+    /// that it cannot block the other compensations.
     void cancel(Cancellation why) {
         cancellation = why;
         var unresponsive = unresponsiveStep();

@@ -1,6 +1,6 @@
-/// The saga of one order. Start reading at [com.winemall.orchestrator.saga.PlaceOrderSaga], which
-/// lists its steps, and [com.winemall.orchestrator.saga.Decider], which decides what each message
-/// does.
+/// The orchestrated order saga. Start with [com.winemall.orchestrator.saga.PlaceOrderSaga], which
+/// defines the steps and compensations, and [com.winemall.orchestrator.saga.Decider], the state
+/// machine.
 @ApplicationModule(allowedDependencies = {})
 @NullMarked
 package com.winemall.orchestrator.saga;

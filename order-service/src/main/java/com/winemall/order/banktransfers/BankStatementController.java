@@ -34,11 +34,11 @@ class BankStatementController {
     }
 
     @Operation(
-            summary = "Show the columns of a bank's spreadsheet",
+            summary = "Preview a bank statement's columns",
             description =
                     """
-                    The call changes nothing, and answers how the file would be read. A statement in
-                    camt.053 has no columns to choose.
+                    Returns the column mapping for a spreadsheet without importing it. camt.053
+                    statements need no mapping.
                     """)
     @RolesAllowed("SUPPORT")
     @PostMapping(
@@ -49,19 +49,19 @@ class BankStatementController {
     }
 
     @Operation(
-            summary = "Upload a bank statement, and match its credits to orders",
+            summary = "Import a bank statement",
             description =
                     """
-                    The body is a statement in camt.053, a ZIP archive of such statements, or a
-                    spreadsheet with the fields `date`, `amount` and `remittance`, and the optional
-                    `time`, `debit`, `currency`, `payer`, `moreRemittance`, `type` and `account`. It
-                    may have 5,000 credits.
+                    Matches a statement's credits to orders. The body is a camt.053 statement, a ZIP
+                    archive of them, or a spreadsheet, with up to 5,000 credits. A spreadsheet
+                    requires the fields `date`, `amount` and `remittance`, and can include `time`,
+                    `debit`, `currency`, `payer`, `moreRemittance`, `type` and `account`.
 
-                    The call records no money. It stores the new credits and reversals, which
-                    `GET /api/bank-transfers` then lists, and answers with the numbers of the rows.
-                    A transfer that an earlier file had counts as `known`, even if that file had
-                    another format. Debits, pending credits and credits that are older than 90 days
-                    are not stored. Neither are the credits of another account that name no order.
+                    The import records no payments. It stores new credits and reversals for review
+                    at `GET /api/bank-transfers`, and returns row counts. Previously imported
+                    transfers count as `known`, even across file formats. Debits, pending credits,
+                    credits older than 90 days, and credits to another account that reference no
+                    order are skipped.
                     """)
     @RolesAllowed("SUPPORT")
     @ProblemCodes("409 NO_BANK_ACCOUNT")

@@ -9,11 +9,12 @@ import org.jspecify.annotations.Nullable;
 
 /// A line of a bank statement that the shop keeps, and what has become of it.
 ///
-/// @param textHash of the line as it was uploaded, which stays when its texts are erased
+/// @param textHash the hash of the uploaded line, retained after its text is erased
 /// @param orderNumbers the numbers of the shop's orders that the line names; may be empty
 /// @param obstacle why it can never be counted as money
-/// @param customerId whose name the line probably has. It stays when the match is dropped.
-/// @param decision absent while the transfer is open
+/// @param customerId the customer whose name the line probably contains; retained if the match is
+///   dropped
+/// @param decision the staff decision, or null while the transfer is open
 record BankTransfer(
         UUID id,
         StatementLine line,
@@ -50,7 +51,7 @@ record BankTransfer(
         return with(new Match(order.id(), matchedBy), order.customerId(), by);
     }
 
-    /// @param by null opens it again
+    /// @param by the dismissal, or null to reopen the transfer
     BankTransfer dismissed(@Nullable Decision by) {
         return with(match, customerId, by);
     }
@@ -127,7 +128,7 @@ record BankTransfer(
     record Match(OrderId orderId, MatchedBy by) {}
 
     /// @param by the name of the member of staff who first uploaded the transfer with its text
-    /// @param onlyBy that member, unless it is an administrator, or a colleague has since uploaded
+    /// @param onlyBy the sole uploader; null for an administrator, or once a colleague has uploaded
     ///   the same transfer
     record Upload(String by, Instant at, @Nullable CustomerId onlyBy) {
 

@@ -55,17 +55,17 @@ class BankTransferController {
         this.matcher = matcher;
     }
 
+    /// @param state the status to filter by. `OPEN` covers `MATCHED`, `UNMATCHED` and
+    ///   `NOT_COUNTED`; `DECIDED` covers `RECORDED` and `DISMISSED`
     @Operation(
-            summary = "List the transfers of the uploaded bank statements",
+            summary = "List bank transfers",
             description =
                     """
-                    `state` is `MATCHED`, `UNMATCHED` or `NOT_COUNTED`, `OPEN` for these three, or
-                    `DECIDED` for those that are `RECORDED` or `DISMISSED`. A transfer is kept for
-                    about three months.
+                    Returns imported transfers, which are retained for about three months.
 
-                    A matched transfer has the `effect` that recording it would have after the
-                    earlier ones of its order. It is `sure` if it names its order and is exactly
-                    what that order lacks. A match by `NAME_AND_AMOUNT` is only a proposal. A
+                    A matched transfer's `effect` assumes that its order's earlier transfers are
+                    recorded first. `sure` is true if the transfer references its order and equals
+                    the outstanding balance. A `NAME_AND_AMOUNT` match is only a suggestion. A
                     transfer with an `obstacle` can only be dismissed.
                     """)
     @RolesAllowed({"SUPPORT", "ACCOUNTING"})
@@ -79,17 +79,17 @@ class BankTransferController {
     }
 
     @Operation(
-            summary = "Record matched transfers as money",
+            summary = "Confirm bank transfers",
             description =
                     """
-                    Each transfer becomes an entry of money of its order, as with
-                    `POST /api/orders/{id}/money-entries`. The answer does not wait until the orders
-                    are paid. An `effect` other than `PAYS` has to be repeated as `accept`.
+                    Records each transfer as a payment entry on its matched order, like `POST
+                    /api/orders/{id}/money-entries`, without waiting for the orders to become paid.
+                    Acknowledge any `effect` other than `PAYS` by sending it as `accept`.
 
-                    `result` is `DONE`, `UNCHANGED` for a transfer that was recorded before, or the
-                    reason why it was left out. `CHANGED` means that it was dismissed, or is not
-                    matched to `orderId`. `OWN_UPLOAD` means that the order belongs to the only
-                    member of staff who has uploaded the transfer.
+                    `result` is `DONE`, `UNCHANGED` if already recorded, or the reason the transfer
+                    was skipped. `CHANGED` means that it was dismissed or is not matched to
+                    `orderId`. `OWN_UPLOAD` means that the order belongs to the only staff member
+                    who uploaded the transfer.
                     """)
     @RolesAllowed("SUPPORT")
     @PostMapping("/api/bank-transfers/confirmations")
@@ -101,15 +101,15 @@ class BankTransferController {
         return TransferResults.of(choices.keySet(), deciding.confirm(choices, caller));
     }
 
+    /// @param id the bank transfer ID
     @Operation(
-            summary = "Record a transfer for an order that staff have chosen",
+            summary = "Assign a bank transfer to an order",
             description =
                     """
-                    The transfer may be unmatched, or matched to another order. If it does not
-                    simply pay the order, the answer is `EFFECT_NOT_ACCEPTED` with the `effect`, and
-                    the call has to be repeated with that effect as `accept`. The money for an order
-                    that was reinstated goes to the new one. To undo the call, withdraw the order's
-                    entry of money.
+                    Records a transfer that is unmatched or matched to another order. Unless it pays
+                    the order exactly, the request fails with `EFFECT_NOT_ACCEPTED` and an `effect`;
+                    retry with that value as `accept`. Payments for a reinstated order go to the new
+                    order. To undo an assignment, void the order's payment entry.
                     """)
     @RolesAllowed("SUPPORT")
     @ProblemCodes({
@@ -136,13 +136,13 @@ class BankTransferController {
     }
 
     @Operation(
-            summary = "Dismiss transfers that are not to be recorded",
+            summary = "Dismiss bank transfers",
             description =
                     """
-                    A dismissed transfer stays known, so a later file does not bring it back.
-                    `result` is `DONE`, `UNCHANGED`, or `CHANGED` for a transfer that is recorded. It
-                    is `OWN_ORDER` or `CONFLICT_OF_INTEREST` if the transfer is matched to the
-                    caller's own order, or to one of a sale that the caller has entered.
+                    Marks transfers as not to be recorded. Later imports do not restore them.
+                    `result` is `DONE`, `UNCHANGED`, or `CHANGED` if the transfer is already
+                    recorded. It is `OWN_ORDER` if the matched order is the caller's, and
+                    `CONFLICT_OF_INTEREST` if the order belongs to a sale that the caller entered.
                     """)
     @RolesAllowed("SUPPORT")
     @PostMapping("/api/bank-transfers/dismissals")
@@ -154,9 +154,10 @@ class BankTransferController {
         return TransferResults.of(body.ids(), results);
     }
 
+    /// @param id the bank transfer ID
     @Operation(
-            summary = "Open a dismissed transfer again",
-            description = "The call has no effect on a transfer that is open.")
+            summary = "Reopen a bank transfer",
+            description = "Undoes a dismissal. Has no effect on an open transfer.")
     @RolesAllowed("SUPPORT")
     @ProblemCodes({"404 TRANSFER_NOT_FOUND", "409 TRANSFER_DECIDED"})
     @DeleteMapping("/api/bank-transfers/{id}/dismissal")
@@ -229,23 +230,39 @@ class BankTransferController {
         }
     }
 
+    /// A request to record matched bank transfers as payments.
+    ///
+    /// @param transfers the transfers to confirm
     record TransferConfirmations(
             @NotNull @Size(min = 1, max = Paging.SIZE_MAX)
                     List<@NotNull @Valid TransferConfirmation> transfers)
             implements StrictBody {}
 
-    /// @param orderId as the list has shown it
+    /// The confirmation of one matched bank transfer.
+    ///
+    /// @param id the transfer ID
+    /// @param orderId the matched order ID, as shown in the transfer list
+    /// @param accept the effect that the caller acknowledges; required unless the effect is `PAYS`
     record TransferConfirmation(@NotNull UUID id, @NotNull UUID orderId, @Nullable Effect accept)
             implements StrictBody {}
 
+    /// A request to assign a bank transfer to an order.
+    ///
+    /// @param orderId the order ID
+    /// @param accept the effect that the caller acknowledges; required unless the effect is `PAYS`
     record TransferAssignment(@NotNull UUID orderId, @Nullable Effect accept)
             implements StrictBody {}
 
+    /// A request to dismiss bank transfers.
+    ///
+    /// @param ids the transfer IDs
     record TransferDismissals(
             @NotNull @Size(min = 1, max = Paging.SIZE_MAX) List<@NotNull UUID> ids)
             implements StrictBody {}
 
-    /// @param transfers in the order of the request
+    /// The results of a bulk action on bank transfers.
+    ///
+    /// @param transfers one result per transfer, in request order
     record TransferResults(List<TransferResult> transfers) {
 
         static TransferResults of(Collection<UUID> ids, Map<UUID, TransferResult> results) {

@@ -106,11 +106,33 @@ class BankTransferViews {
 
     private record Outlook(Effect effect, long missing, boolean isSure) {}
 
-    /// @param amount in minor units of `currency`; negative if the bank has taken a credit back
-    /// @param decimalAmount the same in major units, for a currency that the client does not know
-    /// @param missing what the order lacks before this transfer, in minor units
-    /// @param sure whether it names its order, and is exactly what that order lacks
-    /// @param ownOrder whether the caller has to leave it to a colleague
+    /// A transfer imported from a bank statement.
+    ///
+    /// @param id the transfer ID
+    /// @param state the reconciliation status
+    /// @param bookedOn the bank's booking date
+    /// @param amount the amount, in minor units of `currency`; negative if the bank reversed a
+    ///   credit
+    /// @param currency the ISO 4217 currency code
+    /// @param decimalAmount the amount in major units, for clients that do not know the currency
+    /// @param payer the payer's name
+    /// @param remittance the remittance information
+    /// @param obstacle why the transfer cannot be recorded. `BATCH` is a batch booking whose
+    ///   individual amounts are missing or do not add up
+    /// @param orderId the matched order's ID
+    /// @param customerId the matched order's customer ID
+    /// @param matchedBy how the transfer was matched to the order
+    /// @param effect the effect of recording the transfer. `PAYS` means that it settles the order
+    ///   exactly
+    /// @param missing the order's outstanding balance before this transfer, in minor units of the
+    ///   shop's currency
+    /// @param sure whether the transfer references its order and equals the outstanding balance
+    /// @param ownOrder whether separation of duties requires another staff member to handle the
+    ///   transfer
+    /// @param uploadedBy the staff member who uploaded the statement
+    /// @param uploadedAt when the statement was uploaded
+    /// @param decidedBy the staff member who recorded or dismissed the transfer
+    /// @param decidedAt when the transfer was recorded or dismissed
     record BankTransferView(
             UUID id,
             State state,

@@ -154,7 +154,7 @@ record CamtEntry(XmlElement entry, String account) {
         }
     }
 
-    /// @param units minor units, negative for a debit
+    /// @param units the amount in minor units; negative for a debit
     private record Amount(long units, Currency currency) {
 
         static Amount of(XmlElement amount, boolean isCredit) {

@@ -103,7 +103,7 @@ class DecideTransfersHandler {
 
     /// Records a transfer for an order that staff have chosen.
     ///
-    /// @param order as [OrderMatcher#current] returns it
+    /// @param order the order returned by [OrderMatcher#current]
     TransferResult assign(
             BankTransfer seen, Order order, @Nullable Effect accepted, Caller caller) {
         if (isMatched(seen, order.id(), matcher.current(matchedOrders(List.of(seen))))) {
@@ -151,7 +151,7 @@ class DecideTransfersHandler {
         };
     }
 
-    /// @param dismissal null opens the transfer again
+    /// @param dismissal the dismissal, or null to reopen the transfer
     private TransferResult change(BankTransfer seen, @Nullable Decision dismissal, Caller caller) {
         return Objects.requireNonNull(
                 transaction.execute(_ ->
@@ -276,7 +276,12 @@ class DecideTransfersHandler {
     /// @param accepted the effect that staff have seen and accepted
     record Choice(OrderId orderId, @Nullable Effect accepted) {}
 
-    /// @param effect what recording it has meant, or would mean
+    /// The result of an action on one bank transfer.
+    ///
+    /// @param id the transfer ID
+    /// @param result the outcome: `DONE`, `UNCHANGED` if already applied, or the reason the
+    ///   transfer was skipped
+    /// @param effect the effect that recording the transfer had or would have
     record TransferResult(UUID id, Result result, @Nullable Effect effect) {
 
         static TransferResult of(BankTransfer transfer, Result result) {

@@ -23,7 +23,7 @@ enum Effect {
     /// forged file would otherwise make a colleague record money that has never come.
     OWN_UPLOAD;
 
-    /// @param order has an offline payment
+    /// @param order an order with an offline payment
     /// @param earlier the amounts of open transfers that would be recorded for the order before
     static Effect of(
             BankTransfer transfer,

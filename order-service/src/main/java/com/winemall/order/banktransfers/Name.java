@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 /// A name or a text, reduced to what banks keep of it. They write capitals, drop accents, spell
 /// umlauts out, add a title, and put the family name first or last.
 ///
-/// @param letters all its words in a row, for a Korean name that is written with or without a space
+/// @param letters the concatenated words, to match Korean names written with or without a space
 record Name(Set<String> words, String letters) {
 
     private static final Pattern MARKS = Pattern.compile("\\p{M}");

@@ -123,8 +123,9 @@ class OrderMatcher {
         return found;
     }
 
-    /// @param numbers of the orders that a line names, separated by spaces
-    /// @param order absent if the line names none, or several that await money
+    /// @param numbers the order numbers that the line references, separated by spaces
+    /// @param order the matched order; null if the line references none, or several that await
+    ///   payment
     record Named(String numbers, @Nullable Order order, MatchedBy by) {}
 
     /// Proposes each order once.

@@ -16,8 +16,9 @@ import java.util.regex.Pattern;
 /// Reads amounts and dates as banks write them. Each method returns empty for a text that it cannot
 /// read for certain.
 ///
-/// @param shopCurrency is what a dollar sign means, if it is a dollar
-/// @param country decides which part of a date is the day
+/// @param shopCurrency the shop's currency, which a dollar sign resolves to if it is a dollar
+///   currency
+/// @param country the country that determines the order of day and month in dates
 record SheetValues(Currency shopCurrency, String country) {
 
     private static final int LENGTH_MAX = 40;

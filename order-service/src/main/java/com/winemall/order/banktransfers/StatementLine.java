@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
 /// A credit or a reversal, as a bank statement of any format has it. The payer's account and
 /// address are never read.
 ///
-/// @param bookedAt in minutes, if a spreadsheet has the time
-/// @param amount in minor units of its currency; negative if the bank has taken a credit back
-/// @param payer empty if the statement does not name one
+/// @param bookedAt the booking time to the minute, if the spreadsheet includes it
+/// @param amount the amount in minor units of its currency; negative for a reversed credit
+/// @param payer the payer's name; empty if the statement has none
 /// @param remittance the reference and all other texts of the transfer
 /// @param bankReference what the bank calls this booking, if the statement tells
 record StatementLine(

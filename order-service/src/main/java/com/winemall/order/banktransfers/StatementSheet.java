@@ -130,9 +130,10 @@ final class StatementSheet {
     private final Currency usualCurrency;
     private final String usualAccount;
 
-    /// @param sheet all rows, because some banks name the account above the titles
-    /// @param currency of amounts that name none
-    /// @param country whose order of day and month applies
+    /// @param sheet the entire sheet, because some banks put the account number above the header
+    ///   row
+    /// @param currency the default currency for amounts without one
+    /// @param country the country that determines the order of day and month in dates
     StatementSheet(
             MappedFile file, List<SpreadsheetReader.Row> sheet, Currency currency, String country) {
         this.file = file;

@@ -2,12 +2,18 @@ package com.winemall.order.banktransfers;
 
 import java.util.List;
 
-/// What has become of the rows of a statement. Only the first three numbers count new transfers.
+/// The result of a bank statement import.
 ///
-/// @param known were stored before, from this or another file
-/// @param tooOld were booked more than 90 days ago
-/// @param onOtherAccounts were left out, because they went to another account and name no order
-/// @param otherAccounts the accounts in the file that are not the one for transfers
+/// @param matched the number of new transfers matched to an order
+/// @param unmatched the number of new transfers without a matching order
+/// @param notCounted the number of new transfers that cannot be recorded as payments
+/// @param known the number of transfers already imported from this or another file
+/// @param debits the number of debits skipped
+/// @param pending the number of pending credits skipped
+/// @param tooOld the number of credits skipped because they were booked more than 90 days ago
+/// @param onOtherAccounts the number of credits skipped because they went to another account and
+///   reference no order
+/// @param otherAccounts the accounts in the file other than the shop's bank transfer account
 record UploadedStatement(
         int matched,
         int unmatched,

@@ -45,25 +45,24 @@ class BoxController {
         this.orders = orders;
     }
 
-    /// The order gets the other order's address, and pays only what it adds to the delivery.
+    /// @param id the unpaid order's ID
     @Operation(
-            summary = "Add an unpaid order to a paid one that is not packed yet",
+            summary = "Add an order to a box",
             description =
                     """
-                    Both orders belong to the caller. The unpaid order gets the address of the paid
-                    order `orderId`, and both have that id as their `boxId`. Delivery is priced for
-                    the whole box: the added order pays only an increase, and if its payment makes
-                    the box free, the delivery that was paid is refunded.
-                    `PUT /api/orders/{id}/fulfilment` takes it out again.
+                    Combines the caller's unpaid order with their paid order `orderId` for shipping.
+                    The unpaid order takes the paid order's address, and both get that order's ID as
+                    `boxId`. Delivery is priced per box: the added order pays only the increase, and
+                    if its payment qualifies the box for free delivery, the earlier delivery charge
+                    is refunded. `PUT /api/orders/{id}/fulfilment` removes the order from the box.
 
-                    The answer is `BOX_CLOSED` unless the other order is to be sent, was priced for
-                    delivery to its present zone, and is neither packed, on hold nor itself added.
-                    It is `COUNTRY_NOT_SERVED` if the shop no longer delivers there, and
-                    `FULFILMENT_NOT_POSSIBLE` if too little would be left to pay.
+                    Address changes, packing, shipment and delivery then apply to the whole box. The
+                    customer cannot cancel the original order while an added order is paid.
 
-                    The address, packing, shipment and delivery of one order then apply to the whole
-                    box. While an added order is paid, the customer cannot cancel the order to which
-                    it was added.
+                    - `BOX_CLOSED`: the paid order is not awaiting shipment, was not priced for its
+                      current zone, or is packed, on hold or itself an added order.
+                    - `COUNTRY_NOT_SERVED`: the shop no longer delivers to the address.
+                    - `FULFILMENT_NOT_POSSIBLE`: the remaining total would be too small to charge.
                     """)
     @RolesAllowed("CUSTOMER")
     @CustomerAction
@@ -97,13 +96,14 @@ class BoxController {
                                 .orElseGet(Outcome.BoxClosed::new));
     }
 
+    /// @param id the order ID
     @Operation(
-            summary = "List the other orders in an order's box",
+            summary = "Retrieve an order's box",
             description =
                     """
-                    The order's customer and staff can read them. The orders in `apart` are unpaid,
-                    on hold, or were sent at another time. A box is `full` with ten orders,
-                    including those that have ended, and nothing can then be added to it.
+                    Returns the other orders in the box. Available to the order's customer and to
+                    staff. A box is `full` at ten orders, including ended ones, and then accepts no
+                    more.
                     """)
     @RolesAllowed(AccessRules.ANY_TOKEN)
     @ProblemCodes("404 ORDER_NOT_FOUND")
@@ -128,11 +128,15 @@ class BoxController {
                 all.size() >= BoxRules.ORDERS_MAX);
     }
 
-    /// @param orderId of the paid order
+    /// A request to ship an order together with a paid order.
+    ///
+    /// @param orderId the paid order's ID
     record BoxChoice(@NotNull UUID orderId) implements StrictBody {}
 
-    /// @param together the orders that are in the same parcel, or are to go into it
-    /// @param apart the orders that are not paid yet, are on hold, or were sent at another time
-    /// @param full whether the box has as many orders as it can take, including those that ended
+    /// The other orders in a box (a combined shipment).
+    ///
+    /// @param together the orders that ship in the same parcel
+    /// @param apart the orders that are unpaid, on hold or were shipped separately
+    /// @param full whether the box has reached its order limit, counting ended orders
     record Box(List<OrderView> together, List<OrderView> apart, boolean full) {}
 }

@@ -19,7 +19,7 @@ record Carriers(@DefaultValue Map<String, Carrier> carriers) {
 
     private static final String NUMBER = "{number}";
 
-    /// @param carrier as staff have typed it; an unknown one has no links
+    /// @param carrier the carrier name as entered; unknown carriers get no tracking links
     Shipment shipment(String carrier, List<String> numbers) {
         var known = carriers.values().stream().filter(it -> it.isCalled(carrier)).findFirst();
         return new Shipment(
@@ -44,9 +44,9 @@ record Carriers(@DefaultValue Map<String, Carrier> carriers) {
                 .toList();
     }
 
-    /// @param names that staff may type; the console suggests the first
+    /// @param names the accepted names; the console suggests the first
     /// @param country where the console suggests it; everywhere if absent
-    /// @param url with `{number}` for the tracking number
+    /// @param url the tracking URL template, with a `{number}` placeholder
     record Carrier(List<String> names, @Nullable String country, String url) {
 
         Carrier {

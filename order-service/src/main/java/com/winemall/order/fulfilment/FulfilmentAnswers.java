@@ -19,7 +19,7 @@ final class FulfilmentAnswers {
 
     /// Returns the order if the step was taken.
     ///
-    /// @param outcome empty if the order was not found
+    /// @param outcome the outcome; empty if the order was not found
     /// @throws ProblemException if the rules have refused the step
     static Order done(UUID id, Optional<Outcome> outcome) {
         return switch (outcome.orElseThrow(() -> OrderProblem.notFound(id))) {

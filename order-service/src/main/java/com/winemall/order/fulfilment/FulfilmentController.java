@@ -53,15 +53,13 @@ class FulfilmentController {
         this.settings = settings;
     }
 
-    /// Returns an empty list if the shop offers no pick-up.
-    ///
-    /// @param all whether to list all stores instead, also closed and removed ones
+    /// @param all whether to list all stores, including closed and removed ones
     @Operation(
-            summary = "List the stores in which orders can be collected",
+            summary = "List pick-up stores",
             description =
                     """
-                    These are the stores that take orders. With `all=true` the call lists all
-                    stores, because earlier orders may name one that is closed or removed.
+                    Returns the stores that accept orders, or an empty list if pick-up is disabled.
+                    Use `all=true` to resolve the stores of existing orders.
                     """)
     @RolesAllowed(AccessRules.ANY_TOKEN)
     @GetMapping("/api/stores")
@@ -71,11 +69,11 @@ class FulfilmentController {
     }
 
     @Operation(
-            summary = "Get the ways in which orders reach customers",
+            summary = "Retrieve fulfilment options",
             description =
                     """
-                    The amounts are for one bottle in the shop's country. `deliveryVaries` says
-                    whether the cost depends on the place or on the number of bottles.
+                    Returns whether the shop offers pick-up and delivery, and the domestic delivery
+                    cost for one bottle.
                     """)
     @PermitAll
     @GetMapping("/api/fulfilment")
@@ -91,14 +89,14 @@ class FulfilmentController {
                 fulfilment.tariff().varies());
     }
 
-    /// Sets how an order that is not paid yet reaches its customer, and with it the delivery cost.
+    /// @param id the order ID
     @Operation(
-            summary = "Choose pick-up or delivery for an unpaid order",
+            summary = "Set an order's fulfilment method",
             description =
                     """
-                    Only the order's customer can choose, and only until its payment has begun. The
-                    answer has the new delivery cost. An order that was added to a box is taken out
-                    of it.
+                    Selects pick-up or delivery, and returns the order with its new delivery cost.
+                    Only the order's customer can do this, and only before payment starts. An order
+                    that was added to a box is removed from it.
                     """)
     @RolesAllowed("CUSTOMER")
     @CustomerAction
@@ -118,23 +116,23 @@ class FulfilmentController {
         return OrderView.of(done(id, outcome));
     }
 
-    /// Changes address and note of an order until it is packed.
+    /// @param id the order ID
     @Operation(
-            summary = "Change the address of an order",
+            summary = "Update an order's delivery address",
             description =
                     """
-                    The order's customer or staff can change the address while the order is
-                    `RESERVED`, `NOTPAYED` or `PREPARING`, and is not packed. The price does not
-                    change. If the order is paid, the customer gets a mail.
+                    The order's customer or staff can update the address while the order is
+                    `RESERVED`, `NOTPAYED` or `PREPARING`, until it is packed. The price is
+                    unchanged. For a paid order, the customer is notified by email.
 
-                    - `FULFILMENT_NOT_POSSIBLE` is the answer for a pick-up.
-                    - `FULFILMENT_MISSING` means that the customer has not chosen a fulfilment.
-                      Staff can give such an order an address once it is paid.
-                    - `COUNTRY_FIXED` is the answer if the customer changes the country of a paid
-                      order, or moves it to a place with another VAT.
-                    - `DELIVERY_ZONE_FIXED` is the answer if the customer moves a paid order or its
-                      box to a dearer zone, or if an unpaid order would change its zone, which
-                      `PUT /api/orders/{id}/fulfilment` can do.
+                    - `FULFILMENT_NOT_POSSIBLE`: the order is for pick-up.
+                    - `FULFILMENT_MISSING`: the customer has not chosen a fulfilment method. Staff
+                      can add an address once the order is paid.
+                    - `COUNTRY_FIXED`: a customer cannot change a paid order's country or VAT
+                      treatment.
+                    - `DELIVERY_ZONE_FIXED`: a customer cannot move a paid order or its box to a
+                      more expensive zone, and an unpaid order can change zones only through `PUT
+                      /api/orders/{id}/fulfilment`.
                     """)
     @RolesAllowed({"CUSTOMER", "CELLAR", "SUPPORT"})
     @CustomerAction
@@ -167,9 +165,15 @@ class FulfilmentController {
         return OrderView.of(order, caller);
     }
 
-    /// @param deliveryCost of one bottle in the shop's country, in minor units
-    /// @param deliveryFreeFrom price of the wines, in minor units, from which delivery is free
-    /// @param deliveryVaries whether the cost depends on the place or on the number of bottles
+    /// The shop's fulfilment options.
+    ///
+    /// @param pickup whether pick-up is offered
+    /// @param delivery whether delivery is offered
+    /// @param deliveryCost the domestic delivery cost for one bottle, in minor units of the shop's
+    ///   currency
+    /// @param deliveryFreeFrom the free delivery threshold, in minor units of the shop's currency;
+    ///   absent if there is none
+    /// @param deliveryVaries whether the cost depends on the destination or the number of bottles
     record Offered(
             boolean pickup,
             boolean delivery,
@@ -177,7 +181,10 @@ class FulfilmentController {
             @Nullable Long deliveryFreeFrom,
             boolean deliveryVaries) {}
 
-    /// @param note to the courier; if absent, the order has none
+    /// A request to update an order's delivery address.
+    ///
+    /// @param address the new delivery address
+    /// @param note the delivery instructions; omit to remove them
     record AddressChange(
             @NotNull @Valid NewFulfilment.Address address,
             @Nullable @Size(max = NewFulfilment.NOTE_MAX) String note) {}

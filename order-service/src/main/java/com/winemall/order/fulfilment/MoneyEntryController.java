@@ -44,13 +44,15 @@ class MoneyEntryController {
         this.orders = orders;
     }
 
+    /// @param state the balance to filter by: `AWAITED` (the order is unpaid), `MISSING` (the entry
+    ///   that paid it was voided) or `SURPLUS` (overpaid)
+    /// @param way the payment method to filter by
     @Operation(
-            summary = "List the orders whose money is awaited, missing or to be given back",
+            summary = "List outstanding offline payments",
             description =
                     """
-                    These orders have an offline payment, and the oldest comes first. `state` is
-                    `AWAITED` (the order is `NOTPAYED`), `MISSING` (an entry that had paid the order
-                    was withdrawn) or `SURPLUS`.
+                    Returns orders with an offline payment that is awaited, missing or overpaid,
+                    oldest first.
                     """)
     @RolesAllowed({"CELLAR", "SUPPORT", "ACCOUNTING"})
     @GetMapping("/api/direct-payments")
@@ -67,17 +69,18 @@ class MoneyEntryController {
                 () -> orders.countWithOfflinePayment(state, way));
     }
 
-    /// The order is paid once its entries cover its total. Money beyond that, or for an order that
-    /// has ended, is a surplus.
+    /// @param id the order ID
     @Operation(
-            summary = "Record money that was received or given back",
+            summary = "Create a payment entry",
             description =
                     """
-                    The client makes the UUID `id`, and the same one again has no effect. The answer
-                    has the order, after up to 5 s if it is `PAYING`. An order can have 50 entries.
-                    `AMOUNT_DIFFERS` has `expected`, and means that the amount received is not
-                    `missing` and `acceptDifference` is not true, or that more than `surplus` is
-                    given back.
+                    Records an offline payment or repayment. The order is paid once its entries
+                    cover the total; any excess, or a payment for an ended order, is a surplus. The
+                    client-generated `id` makes the request idempotent. Returns the order, waiting
+                    up to 5 s while it is `PAYING`. An order can have up to 50 entries.
+
+                    Fails with `AMOUNT_DIFFERS` and the `expected` amount if a payment differs from
+                    `missing` without `acceptDifference`, or if a repayment exceeds `surplus`.
                     """)
     @RolesAllowed({"CELLAR", "SUPPORT"})
     @NoStaffDecision
@@ -96,15 +99,16 @@ class MoneyEntryController {
         return change(id, it -> it.record(entry, Boolean.TRUE.equals(body.acceptDifference())));
     }
 
-    /// An order that the entry has paid is NOTPAYED again. If it has left the shop, shares a box or
-    /// has a refund, it keeps its status, and is on hold until its money is recorded.
+    /// @param id the order ID
+    /// @param entryId the payment entry ID
     @Operation(
-            summary = "Withdraw an entry of money that was a mistake",
+            summary = "Void a payment entry",
             description =
                     """
-                    The entry no longer counts. A paid order that then lacks money is `NOTPAYED`
-                    again, with a new `paymentDueAt`. If it has left the shop, shares a box or has a
-                    refund, it keeps its status, and has the `hold` `UNPAID`.
+                    Reverses a mistaken entry. If this leaves a paid order underpaid, it reverts to
+                    `NOTPAYED` with a new `paymentDueAt`. An order that has been shipped or
+                    collected, shares a box or has a refund keeps its status and gets an `UNPAID`
+                    hold instead.
                     """)
     @RolesAllowed({"CELLAR", "SUPPORT"})
     @ProblemCodes({
@@ -125,9 +129,13 @@ class MoneyEntryController {
                 FulfilmentAnswers.done(id, recording.handle(new OrderId(id), rule)));
     }
 
-    /// @param id is made by the client; the same id again records nothing
-    /// @param amount in minor units
-    /// @param acceptDifference true to record an amount that is not the missing one
+    /// A request to record an offline payment or repayment.
+    ///
+    /// @param id a client-generated entry ID, which makes the request idempotent
+    /// @param kind whether the money was received or paid back
+    /// @param means how the money was paid
+    /// @param amount the amount, in minor units of the shop's currency
+    /// @param acceptDifference true to accept an amount that differs from the outstanding balance
     record NewMoneyEntry(
             @NotNull UUID id,
             @NotNull Kind kind,

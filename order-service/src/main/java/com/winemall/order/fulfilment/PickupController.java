@@ -61,13 +61,13 @@ class PickupController {
         this.finding = finding;
     }
 
-    /// The orders that wait under the code that a customer shows.
+    /// @param code the pick-up code presented by the customer
     @Operation(
-            summary = "Find the orders that wait under a pick-up code",
+            summary = "Find orders by pick-up code",
             description =
                     """
-                    These orders are `READY`, or are paid at pick-up. The answer is 429 after 60
-                    codes in 10 minutes.
+                    Returns matching orders that are `READY` or payable at pick-up. Rate limited to
+                    60 codes in 10 minutes (429).
                     """)
     @RolesAllowed("CELLAR")
     @GetMapping("/api/pickups")
@@ -82,12 +82,13 @@ class PickupController {
                 .toList();
     }
 
+    /// @param id the order ID
     @Operation(
             summary = "Mark an order as ready for pick-up",
             description =
                     """
-                    The order becomes `READY`, and the customer gets a pick-up code.
-                    `POST /api/orders/{id}/shipment` explains the problem codes.
+                    Sets the order to `READY` and issues a pick-up code to the customer. See `POST
+                    /api/orders/{id}/shipment` for the error codes.
                     """)
     @RolesAllowed("CELLAR")
     @NoStaffDecision
@@ -109,13 +110,13 @@ class PickupController {
         return byStaff(id, it -> it.pickup().ready(store, code));
     }
 
-    /// The customer is told that the code is no longer valid.
+    /// @param id the order ID
     @Operation(
-            summary = "Withdraw the readiness of an order that is not ready",
+            summary = "Mark an order as not ready",
             description =
                     """
-                    This undoes a step that was recorded by mistake. The order is `PREPARING` again.
-                    Its pick-up code becomes invalid, and the customer gets a mail about that.
+                    Reverts the order to `PREPARING`, invalidates its pick-up code, and notifies the
+                    customer by email.
                     """)
     @RolesAllowed("CELLAR")
     @NoStaffDecision
@@ -125,19 +126,19 @@ class PickupController {
         return byStaff(id, it -> it.pickup().withdrawReadiness());
     }
 
-    /// With a payment, the money is recorded first. Only the answer 200 allows staff to give the
-    /// bottles out; after a 503 they repeat the call.
+    /// @param id the order ID
     @Operation(
-            summary = "Hand an order over in a store",
+            summary = "Mark an order as collected",
             description =
                     """
-                    The order becomes `COLLECTED`, and names the member of staff who handed it over.
-                    After 5 wrong codes, the answer is 429 for 10 minutes.
+                    Sets the order to `COLLECTED` and records the staff member who handed it over.
+                    After 5 incorrect codes, returns 429 for 10 minutes.
 
-                    An order that is paid at pick-up takes the `payment`, and need not have been
-                    `READY`. A wrong code or amount records nothing. After a 503 the money may be
-                    recorded: keep the bottles, and repeat the call. `STOCK_LOST` means that the
-                    order has ended since its money was recorded.
+                    For an order payable at pick-up, include `payment`; the order need not be
+                    `READY`. An incorrect code or amount records nothing. Hand over the bottles only
+                    after a 200 response. After a 503, the payment may have been recorded, so retry
+                    the request. `STOCK_LOST` means that the order ended after its payment was
+                    recorded.
                     """)
     @RolesAllowed("CELLAR")
     @NoStaffDecision
@@ -194,8 +195,16 @@ class PickupController {
         return OrderView.forStaff(done(id, outcome));
     }
 
+    /// The store where an order is ready for pick-up.
+    ///
+    /// @param storeId the pick-up store ID
     record Place(@Nullable UUID storeId) implements StrictBody {}
 
+    /// A request to complete a pick-up.
+    ///
+    /// @param code the pick-up code presented by the customer
+    /// @param identityChecked whether staff checked the customer's identity document; must be true
+    /// @param payment the payment taken, for an order paid at pick-up
     record HandOver(
             @NotBlank @Size(max = 20) String code,
             @AssertTrue(message = HandOver.CHECK_FIRST) boolean identityChecked,
@@ -206,8 +215,11 @@ class PickupController {
                 "must be true: compare the customer with an identity document first";
     }
 
-    /// @param id is made by the client; the same id again records nothing
-    /// @param amount exactly what is missing, in minor units
+    /// A payment taken at pick-up.
+    ///
+    /// @param id a client-generated entry ID, which makes the request idempotent
+    /// @param means how the money was paid
+    /// @param amount the exact outstanding balance, in minor units of the shop's currency
     record CounterPayment(@NotNull UUID id, @NotNull Means means, @Positive long amount)
             implements MoneyEntryForm {}
 }

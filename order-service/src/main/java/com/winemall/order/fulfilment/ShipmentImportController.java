@@ -64,8 +64,8 @@ class ShipmentImportController {
     }
 
     @Operation(
-            summary = "Show the columns of a carrier's file",
-            description = "The call changes nothing, and answers how the file would be read.")
+            summary = "Preview a tracking file's columns",
+            description = "Returns the column mapping for a carrier's file without importing it.")
     @RolesAllowed("CELLAR")
     @PostMapping(
             path = "/api/shipments/imports/columns",
@@ -74,22 +74,19 @@ class ShipmentImportController {
         return choices.preview(TrackingFile.LAYOUT, SpreadsheetReader.read(file), choice);
     }
 
-    /// Importing the same file again changes nothing.
-    ///
-    /// @param carrier used for rows that name no carrier
+    /// @param carrier the default carrier for rows without one
     @Operation(
-            summary = "Import a carrier's file of tracking numbers",
+            summary = "Import tracking numbers",
             description =
                     """
-                    The body is a file of at most 2,000 rows, with the fields `order`,
-                    `trackingNumber` and the optional `carrier`. The call ships the orders of the
-                    valid rows, with one parcel for each tracking number. `result` is `SHIPPED`,
-                    `UNCHANGED`, or the reason why the row was left out, such as `OWN_ORDER` for the
-                    caller's own order.
+                    Marks the orders in a carrier's file as shipped, with one parcel per tracking
+                    number. The file has up to 2,000 rows with the fields `order`, `trackingNumber`
+                    and optionally `carrier`. Each row's `result` is `SHIPPED`, `UNCHANGED`, or the
+                    reason it was skipped, such as `OWN_ORDER` for the caller's own order.
 
-                    A later file adds its parcels if the carrier is the same. A file never replaces
-                    a parcel, and does not repeat a shipment that was withdrawn. It leaves out a
-                    number that staff have corrected, or that belongs to another parcel.
+                    Imports are idempotent. A later file adds parcels if the carrier matches, but
+                    never replaces a parcel or restores a cancelled shipment. Numbers that staff
+                    corrected or that belong to another parcel are skipped.
                     """)
     @RolesAllowed("CELLAR")
     @PostMapping(
@@ -246,12 +243,22 @@ class ShipmentImportController {
 
     private record Consignment(OrderId orderId, String carrier) {}
 
-    /// @param shipped the number of orders that were shipped; the customer of each gets a mail
-    /// @param columnsLeftOut the titles of the columns that were not read
+    /// The result of a tracking number import.
+    ///
+    /// @param shipped the number of orders shipped; each customer is notified by email
+    /// @param rows the result for each row
+    /// @param columnsLeftOut the headings of the ignored columns
     record ImportedShipments(
             long shipped, List<ImportedParcel> rows, List<String> columnsLeftOut) {}
 
-    /// @param order as the file has it
+    /// The result for one row of a tracking number import.
+    ///
+    /// @param row the row number
+    /// @param order the order reference as it appears in the file
+    /// @param trackingNumber the row's tracking number
+    /// @param result the outcome: `SHIPPED`, `UNCHANGED`, or the reason the row was skipped
+    /// @param orderId the matched order's ID
+    /// @param orderStatus the current order status
     record ImportedParcel(
             int row,
             String order,

@@ -60,14 +60,14 @@ class ShippingController {
         this.clock = clock;
     }
 
-    /// The answer has the address for the label. The address cannot change while the order is
-    /// packed. This call also confirms changed contents, for any order in the shop.
+    /// @param id the order ID
     @Operation(
             summary = "Mark an order as packed",
             description =
                     """
-                    The order gets `packedAt`, after which its address cannot change. The call also
-                    confirms changed contents, even of an order for pick-up.
+                    Sets `packedAt` and locks the address, so the address in the response is safe to
+                    print on the label. Also acknowledges changed contents, including for pick-up
+                    orders.
                     """)
     @RolesAllowed("CELLAR")
     @NoStaffDecision
@@ -84,9 +84,10 @@ class ShippingController {
         return byStaff(id, it -> it.box().pack());
     }
 
+    /// @param id the order ID
     @Operation(
-            summary = "Mark an order as not packed",
-            description = "The order loses `packedAt`, so its address can change again.")
+            summary = "Mark an order as unpacked",
+            description = "Clears `packedAt` and unlocks the address.")
     @RolesAllowed("CELLAR")
     @NoStaffDecision
     @ProblemCodes({"403 OWN_ORDER", "404 ORDER_NOT_FOUND", "409 WRONG_STATUS"})
@@ -95,38 +96,39 @@ class ShippingController {
         return byStaff(id, it -> it.box().unpack());
     }
 
-    /// The names of the carriers in the shop's country whose parcels get a link.
     @Operation(
-            summary = "List the carriers whose parcels can be tracked",
-            description = "The parcels of these carriers get a `trackingUrl`.")
+            summary = "List carriers",
+            description =
+                    """
+                    Returns the carriers in the shop's country whose parcels get a `trackingUrl`.
+                    """)
     @RolesAllowed("CELLAR")
     @GetMapping("/api/carriers")
     List<String> carriers() {
         return carriers.namesIn(settings.get().law().country());
     }
 
-    /// A second request with other details corrects the shipment, or adds parcels.
+    /// @param id the order ID
     @Operation(
-            summary = "Record or correct the shipment of an order",
+            summary = "Create or update a shipment",
             description =
                     """
-                    Each tracking number stands for one parcel. If one field contains several
-                    numbers of at least nine characters, it is split into those numbers. Until the
-                    order is delivered or refunded, another call with all numbers corrects the
-                    shipment or adds parcels, and sends a new mail. Shipping a box takes unpaid
-                    orders out of it, and they get their own delivery costs again.
+                    Records one parcel per tracking number. A field containing several numbers of at
+                    least nine characters is split. Until the order is delivered or refunded, resend
+                    the full list to correct the shipment or add parcels; the customer gets a new
+                    email. Shipping a box removes its unpaid orders and restores their own delivery
+                    costs.
 
-                    - `ADDRESS_CHANGED` means that the address was changed after the payment, and
-                      the order is not packed.
-                    - `CONTENTS_CHANGED` means that bottles were cancelled or refunded after the
-                      payment, and the order was not packed since.
-                    - `BOX_NOT_PACKED` is the answer for a box until it is packed, and while one of
-                      its orders is `PAYING`.
-                    - `REPLACEMENT_NOT_PAID_FOR` is the answer for a replacement of bottles that
-                      were refunded since, or whose payment is disputed.
-                    - `TRACKING_NUMBER_IN_USE` needs `refuseUsedNumbers: true`. It has the `orderId`
-                      of an order for another customer or address that was sent under one of the
-                      numbers within 90 days.
+                    - `ADDRESS_CHANGED`: the address changed after payment, and the order is not
+                      packed.
+                    - `CONTENTS_CHANGED`: items were cancelled or refunded after payment, and the
+                      order has not been packed since.
+                    - `BOX_NOT_PACKED`: the box is not packed, or one of its orders is `PAYING`.
+                    - `REPLACEMENT_NOT_PAID_FOR`: the items being replaced have since been refunded,
+                      or their payment is disputed.
+                    - `TRACKING_NUMBER_IN_USE` (only with `refuseUsedNumbers: true`): order
+                      `orderId`, for another customer or address, used one of the numbers in the
+                      last 90 days.
                     """)
     @RolesAllowed("CELLAR")
     @NoStaffDecision
@@ -171,12 +173,13 @@ class ShippingController {
         }
     }
 
+    /// @param id the order ID
     @Operation(
-            summary = "Withdraw a shipment that did not leave",
+            summary = "Cancel a shipment",
             description =
                     """
-                    This is possible until the order is delivered or refunded. The order is
-                    `PREPARING` again.
+                    Reverts an order that was marked as shipped by mistake to `PREPARING`. Allowed
+                    until the order is delivered or refunded.
                     """)
     @RolesAllowed("CELLAR")
     @NoStaffDecision
@@ -191,12 +194,12 @@ class ShippingController {
         return byStaff(id, it -> it.box().withdrawShipment());
     }
 
+    /// @param id the order ID
     @Operation(
-            summary = "Record that an order has arrived",
+            summary = "Mark an order as delivered",
             description =
                     """
-                    The order has to be `SHIPPING`, and becomes `DELIVERED`. Its time for
-                    withdrawals begins.
+                    Moves the order from `SHIPPING` to `DELIVERED` and starts its return period.
                     """)
     @RolesAllowed("CELLAR")
     @NoStaffDecision
@@ -206,12 +209,10 @@ class ShippingController {
         return byStaff(id, it -> it.box().deliver());
     }
 
+    /// @param id the order ID
     @Operation(
-            summary = "Withdraw the delivery of an order that has not arrived",
-            description =
-                    """
-                    This undoes a step that was recorded by mistake. The order is `SHIPPING` again.
-                    """)
+            summary = "Mark an order as not delivered",
+            description = "Reverts an order that was marked as delivered by mistake to `SHIPPING`.")
     @RolesAllowed("CELLAR")
     @NoStaffDecision
     @ProblemCodes({"403 OWN_ORDER", "404 ORDER_NOT_FOUND", "409 WRONG_STATUS"})
@@ -224,9 +225,13 @@ class ShippingController {
         return OrderView.forStaff(done(id, batches.change(new OrderId(id), rule)));
     }
 
-    /// @param moreTrackingNumbers of the parcels after the first
-    /// @param refuseUsedNumbers true to refuse a number under which an order for another customer
-    ///   or address was sent
+    /// A request to create or correct a shipment.
+    ///
+    /// @param carrier the carrier name
+    /// @param trackingNumber the first parcel's tracking number
+    /// @param moreTrackingNumbers the tracking numbers of additional parcels
+    /// @param refuseUsedNumbers true to reject a tracking number already used for another customer
+    ///   or address
     record NewShipment(
             @NotBlank @Size(max = NewShipment.TEXT_MAX) String carrier,
             @NotBlank @Size(max = NewShipment.TEXT_MAX) String trackingNumber,

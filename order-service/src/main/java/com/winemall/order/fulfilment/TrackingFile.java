@@ -59,7 +59,8 @@ final class TrackingFile {
 
     private TrackingFile() {}
 
-    /// @param headings of the shop's own packing list, which is read back in every language
+    /// @param headings the headings of the shop's packing list, which can be imported in any
+    ///   language
     private static String[] titles(String list, String... headings) {
         var texts = Messages.named("workbooks");
         var own =
@@ -69,7 +70,7 @@ final class TrackingFile {
         return Stream.concat(Stream.of(list.split(",", -1)), own).toArray(String[]::new);
     }
 
-    /// @param carrier used for rows that name no carrier; may be empty
+    /// @param carrier the default carrier for rows without one; may be empty
     /// @throws ProblemException `INVALID_REQUEST` if there are too many rows
     static List<Row> parcels(MappedFile file, String carrier) {
         var parcels =
@@ -101,7 +102,7 @@ final class TrackingFile {
     }
 
     /// @param number the row's number, as a spreadsheet shows it
-    /// @param order its id or its number, as the file has it
+    /// @param order the order ID or number, as it appears in the file
     record Row(int number, String order, String trackingNumber, String carrier) {
 
         /// The id, or its last eight characters.

@@ -10,14 +10,19 @@ import java.text.Normalizer;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// To whom the invoices of an order are addressed. Its numbers are not checked, because no checker
-/// knows all their valid forms; the pages warn of one that looks wrong.
+/// The billing address on an order's invoices. Tax and registration numbers are not validated,
+/// because no validator covers every valid format.
 ///
-/// @param name of the person
-/// @param town absent where it is a part of the first line, as in Korea
-/// @param country two letters (ISO 3166-1)
-/// @param vatNumber of the company. It is printed, and does not change the VAT
-/// @param businessNumber of the company's registration, such as its SIREN
+/// @param name the person's name
+/// @param company the company name
+/// @param line1 the first address line
+/// @param line2 the second address line
+/// @param postalCode the postal code
+/// @param town the town or city; absent where it is part of the first line, as in Korea
+/// @param country the ISO 3166-1 alpha-2 country code
+/// @param vatNumber the company's VAT number; printed on the invoice, with no effect on the VAT
+///   charged
+/// @param businessNumber the company registration number, such as a SIREN
 record BillingAddress(
         @NotBlank @Size(max = 100) String name,
         @Nullable @Size(max = 100) String company,

@@ -65,12 +65,13 @@ class InvoiceController implements InvoiceLookupApi {
         this.clock = clock;
     }
 
+    /// @param month the month of issue in the shop's time zone, such as `2027-01`
     @Operation(
-            summary = "List the invoices and credit notes, newest first",
+            summary = "List invoices",
             description =
                     """
-                    `month`, such as `2027-01`, narrows the list by the date of issue in the shop's
-                    time zone. A live shop leaves out the documents of test payments.
+                    Returns invoices and credit notes, newest first. Documents for test payments are
+                    excluded once the shop is live.
                     """)
     @RolesAllowed({"SUPPORT", "ACCOUNTING"})
     @GetMapping("/api/invoices")
@@ -83,13 +84,14 @@ class InvoiceController implements InvoiceLookupApi {
         return invoices.newestFirst(month == null ? null : YearMonth.parse(month), paging);
     }
 
+    /// @param month the month of issue in the shop's time zone, such as `2027-01`
     @Operation(
-            summary = "Download the invoices and credit notes of a month",
+            summary = "Export a month's invoices",
             description =
                     """
-                    The ZIP file has the PDF of each document that was issued in `month`, such as
-                    `2027-01`, and `list.csv` with their amounts. In that list, the amounts of credit
-                    notes are negative.
+                    Returns a ZIP archive with the PDF of each invoice and credit note issued in
+                    `month`, and their amounts in `list.csv`. Credit note amounts are negative in
+                    that file.
                     """)
     @RolesAllowed({"SUPPORT", "ACCOUNTING"})
     @GetMapping(path = "/api/invoices/archive", produces = ZIP)
@@ -102,11 +104,12 @@ class InvoiceController implements InvoiceLookupApi {
     }
 
     @Operation(
-            summary = "Get what staff have to know about invoices",
+            summary = "Retrieve the invoicing status",
             description =
                     """
-                    `failures` has up to 100 of the orders whose documents could not be issued; the
-                    shop retries them. `withMissingLetters` and `dataLoss` cover the last seven days.
+                    `failures` lists up to 100 orders whose documents could not be issued; these are
+                    retried automatically. `withMissingLetters` and `dataLoss` cover the last seven
+                    days.
                     """)
     @RolesAllowed({"SUPPORT", "ACCOUNTING"})
     @GetMapping("/api/invoices/status")
@@ -133,10 +136,14 @@ class InvoiceController implements InvoiceLookupApi {
         return new LostInvoices(loss.lostAfter(), loss.noticedAt(), last.orElse(null));
     }
 
+    /// @param id the invoice or credit note ID
     @Operation(
-            summary = "Get an invoice or a credit note",
+            summary = "Retrieve an invoice",
             description =
-                    "It can be read by its customer, and by the roles SUPPORT and ACCOUNTING.")
+                    """
+                    Returns an invoice or credit note. Available to its customer and to the
+                    `SUPPORT` and `ACCOUNTING` roles.
+                    """)
     @RolesAllowed({"CUSTOMER", "SUPPORT", "ACCOUNTING"})
     @ProblemCodes("404 INVOICE_NOT_FOUND")
     @GetMapping("/api/invoices/{id}")
@@ -147,12 +154,14 @@ class InvoiceController implements InvoiceLookupApi {
                 .orElseThrow(() -> notFound(id));
     }
 
+    /// @param id the invoice or credit note ID
     @Operation(
-            summary = "Download an invoice or a credit note",
+            summary = "Download an invoice",
             description =
                     """
-                    The file is a PDF/A-3 with Factur-X, and never changes. It can be read by its
-                    customer, and by the roles SUPPORT and ACCOUNTING. An erased document gets 404.
+                    Returns an invoice or credit note as an immutable PDF/A-3 with Factur-X data, or
+                    404 if it was erased. Available to its customer and to the `SUPPORT` and
+                    `ACCOUNTING` roles.
                     """)
     @RolesAllowed({"CUSTOMER", "SUPPORT", "ACCOUNTING"})
     @ProblemCodes("404 INVOICE_NOT_FOUND")
@@ -175,7 +184,14 @@ class InvoiceController implements InvoiceLookupApi {
         return new ProblemException(INVOICE_NOT_FOUND, "There is no invoice or credit note " + id);
     }
 
-    /// @param failing how many orders lack a document because of a failure
+    /// The invoicing status, with any problems that need attention.
+    ///
+    /// @param enabled whether invoicing is enabled
+    /// @param failing the number of orders with a document that could not be issued
+    /// @param failures the details of up to 100 failing orders
+    /// @param withMissingLetters the documents from the last seven days with characters missing
+    ///   from the PDF font
+    /// @param dataLoss the period affected by a data loss in the last seven days, if any
     record InvoiceStatus(
             boolean enabled,
             long failing,
@@ -183,9 +199,10 @@ class InvoiceController implements InvoiceLookupApi {
             List<InvoiceView> withMissingLetters,
             @Nullable LostInvoices dataLoss) {}
 
-    /// The documents that were issued between these times may be lost, although customers have
-    /// them.
+    /// A period whose invoices and credit notes may have been lost after customers received them.
     ///
-    /// @param lastNumber of the last document that the shop still has from before the loss
+    /// @param from the start of the period
+    /// @param until the end of the period
+    /// @param lastNumber the number of the last surviving document issued before the loss
     record LostInvoices(Instant from, Instant until, @Nullable String lastNumber) {}
 }

@@ -8,9 +8,9 @@ import org.jspecify.annotations.Nullable;
 
 /// What is stored about the invoices of one order.
 ///
-/// @param bookings those that get documents, the oldest first
+/// @param bookings the bookings to invoice, oldest first
 /// @param issued the oldest first
-/// @param address null if the customer has given none
+/// @param address the billing address, or null if none was set
 record InvoiceState(
         List<Booking> bookings,
         List<IssuedDocument> issued,

@@ -71,7 +71,7 @@ class InvoiceStates {
     /// Returns the sum of the bookings of each order that was paid after invoices were first turned
     /// on. No other order can have a document.
     ///
-    /// @param among null for all orders
+    /// @param among the order IDs to include, or null for all orders
     Map<OrderId, Long> bookedSums(@Nullable Set<OrderId> among, Invoicing invoicing) {
         return invoicing
                 .firstEnabledAt()

@@ -154,8 +154,11 @@ class InvoiceTasks {
 
     record Task(OrderId orderId, long request, int failures) {}
 
-    /// An order whose documents could not be issued.
+    /// An order whose invoice or credit note could not be issued.
     ///
-    /// @param error of the last attempt, in English
+    /// @param orderId the order ID
+    /// @param attempts the number of failed attempts
+    /// @param error the last error message, in English
+    /// @param nextAttemptAt when the next retry is due
     record InvoiceFailure(OrderId orderId, int attempts, String error, Instant nextAttemptAt) {}
 }

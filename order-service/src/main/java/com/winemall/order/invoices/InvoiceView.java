@@ -9,15 +9,24 @@ import java.time.LocalDate;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// An invoice or a credit note. Amounts are in minor units, and are positive in a credit note, too.
+/// An invoice or credit note. Amounts are positive in both.
 ///
-/// @param corrects the number of the invoice that a credit note corrects, or an invoice replaces
-/// @param buyer the company or the person; absent once the document is erased
-/// @param total with VAT
-/// @param test whether it belongs to a payment in trial mode
-/// @param missingLetters those for which the PDF shows a box, because its font lacks them
-/// @param erased whether its content and its PDF are gone, which happens after the retention period
-///   if its customer has deleted the account
+/// @param id the document ID
+/// @param number the document number
+/// @param kind the document type
+/// @param reason why the document was issued
+/// @param corrects the number of the invoice that this document corrects or replaces
+/// @param orderId the order ID
+/// @param customerId the customer ID
+/// @param buyer the company or person billed; absent after erasure
+/// @param date the issue date, in the shop's time zone
+/// @param issuedAt when the document was issued
+/// @param total the total including VAT, in minor units of the shop's currency
+/// @param vat the VAT amount, in minor units of the shop's currency
+/// @param test whether the document is for a test payment
+/// @param missingLetters the characters missing from the PDF font, which print as boxes
+/// @param erased whether the content and PDF were erased. This happens after the retention period
+///   if the customer deleted their account
 record InvoiceView(
         UUID id,
         String number,

@@ -21,10 +21,10 @@ import org.jspecify.annotations.Nullable;
 /// Decides which documents an order lacks, and what they say. Pure: no clock and no I/O. Each
 /// amount is copied from a booking, or is a sum of such amounts.
 ///
-/// @param bookings those that get documents, the oldest first; see [#invoicedAmong]
-/// @param buyer to whom a new invoice is addressed
+/// @param bookings the bookings to invoice, oldest first; see [#invoicedAmong]
+/// @param buyer the addressee of new invoices
 /// @param buyerChangedAt when the billing address was given; null if the order has none
-/// @param language of a new invoice
+/// @param language the language of new invoices
 /// @param test whether the order was paid in trial mode
 public record InvoicedOrder(
         List<Booking> bookings,
@@ -58,7 +58,7 @@ public record InvoicedOrder(
     /// has none, and then a credit note and a new invoice if the billing address has changed.
     ///
     /// @param issued the order's documents so far, the oldest first
-    /// @param numbers is asked once for each document
+    /// @param numbers the document number supplier, called once per document
     public List<IssuedDocument> documentsDue(
             List<IssuedDocument> issued,
             ShopSettings shop,

@@ -146,7 +146,7 @@ class Invoices {
 
     /// Returns the invoices less the credit notes of each order that has any.
     ///
-    /// @param among null for all orders
+    /// @param among the order IDs to include, or null for all orders
     Map<OrderId, Long> sums(@Nullable Set<OrderId> among) {
         return inMode(
                         "select order_id, sum(total) as total from invoice where test = :test %s group by order_id"
@@ -180,7 +180,7 @@ class Invoices {
                         .param("order", order.value()));
     }
 
-    /// @param month null for all
+    /// @param month the month of issue, or null for all months
     PageOf<InvoiceView> newestFirst(@Nullable YearMonth month, Paging paging) {
         long before =
                 paging.after() == null

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /// An invoice or a credit note, with what it was issued for.
 ///
-/// @param booking names its booking; null if only the buyer has changed
+/// @param booking the booking key, or null if only the buyer changed
 /// @param buyerChangedAt when its billing address was given; null if the order had none
 public record IssuedDocument(
         @Nullable String booking, @Nullable Instant buyerChangedAt, Invoice content) {

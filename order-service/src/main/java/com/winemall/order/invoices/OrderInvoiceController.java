@@ -67,13 +67,15 @@ class OrderInvoiceController {
         this.clock = clock;
     }
 
+    /// @param id the order ID
     @Operation(
-            summary = "Get an order's invoices, credit notes and billing address",
+            summary = "List an order's invoices",
             description =
                     """
-                    They can be read by the order's customer, and by the roles SUPPORT and
-                    ACCOUNTING. A document is issued some seconds after its payment or refund, and
-                    later during a release; `pending` is true until then.
+                    Returns the invoices, credit notes and billing address. Available to the order's
+                    customer and to the `SUPPORT` and `ACCOUNTING` roles. Documents are issued
+                    asynchronously, a few seconds after a payment or refund (longer during a
+                    release); `pending` is true until then.
                     """)
     @RolesAllowed({"CUSTOMER", "SUPPORT", "ACCOUNTING"})
     @ProblemCodes("404 ORDER_NOT_FOUND")
@@ -82,15 +84,17 @@ class OrderInvoiceController {
         return viewOf(order(caller, id, caller.maySeeBuyersAndPayments()), caller);
     }
 
+    /// @param id the order ID
     @Operation(
-            summary = "Give or change the billing address of an order",
+            summary = "Set an order's billing address",
             description =
                     """
-                    Without one, an invoice goes to the delivery address, or else to the member's
-                    name. An invoice that is already issued is mended by a credit note and a new
-                    invoice. A customer can do that twice within 30 days of the first invoice, and
-                    the role SUPPORT at any time. An order that gets no invoice, or whose invoice is
-                    fully credited, gets `BILLING_ADDRESS_FIXED`. The same address changes nothing.
+                    By default, invoices use the delivery address, or otherwise the customer's name.
+                    An issued invoice is corrected with a credit note and a new invoice. Customers
+                    can do this twice within 30 days of the first invoice, and `SUPPORT` at any
+                    time. Resending the same address has no effect. Fails with
+                    `BILLING_ADDRESS_FIXED` if the order gets no invoice or its invoice is fully
+                    credited.
                     """)
     @RolesAllowed({"CUSTOMER", "SUPPORT"})
     @NoStaffDecision
@@ -121,8 +125,12 @@ class OrderInvoiceController {
     }
 
     @Operation(
-            summary = "Get the billing address that the caller's orders had last",
-            description = "The pages propose it for the next order.")
+            summary = "Retrieve your latest billing address",
+            description =
+                    """
+                    Returns the billing address last used on the caller's orders, to prefill the
+                    next one.
+                    """)
     @RolesAllowed("CUSTOMER")
     @GetMapping("/api/billing-addresses/latest")
     LatestBillingAddress latestBillingAddress(Caller caller) {
@@ -163,15 +171,20 @@ class OrderInvoiceController {
                 && states.isUnpaid(order.id());
     }
 
-    /// @param invoices with the credit notes, the oldest first
-    /// @param pending whether a further document is about to be issued
-    /// @param addressChangeable whether the caller can give or change the billing address
+    /// An order's invoices and billing address.
+    ///
+    /// @param invoices the invoices and credit notes, oldest first
+    /// @param pending whether another document is about to be issued
+    /// @param billingAddress the billing address, if one was set
+    /// @param addressChangeable whether the caller can set or update the billing address
     record OrderInvoices(
             List<InvoiceView> invoices,
             boolean pending,
             @Nullable BillingAddress billingAddress,
             boolean addressChangeable) {}
 
-    /// @param address absent if the caller has never given one
+    /// The caller's most recent billing address.
+    ///
+    /// @param address the billing address; absent if the caller has never set one
     record LatestBillingAddress(@Nullable BillingAddress address) {}
 }

@@ -10,7 +10,7 @@ import java.util.UUID;
 
 /// The state of an order, a coupon or a position on a waitlist, for the open pages of one customer.
 ///
-/// @param version grows with every change of the order, the campaign or the release
+/// @param version the version, which increases with every change to the order, campaign or release
 public record CustomerUpdate(CustomerId customerId, long version, Frame frame) {
 
     static CustomerUpdate of(Order order) {

@@ -125,6 +125,6 @@ final class Feed {
 
     private record Subject(CustomerId customer, UUID id) {}
 
-    /// @param frames as JSON, which the gateway passes on without reading it
+    /// @param frames the JSON frames, which the gateway forwards without parsing
     private record Update(CustomerId customerId, UUID subject, long version, List<String> frames) {}
 }

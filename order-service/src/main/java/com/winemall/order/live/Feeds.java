@@ -53,7 +53,7 @@ class Feeds implements OrderChangeListener, SmartLifecycle {
         feed.close();
     }
 
-    /// @param customers have just been subscribed
+    /// @param customers the newly subscribed customers
     void sendCurrentOrders(List<CustomerId> customers) {
         reader.requestAll(customers);
     }

@@ -8,10 +8,10 @@ import org.jspecify.annotations.Nullable;
 
 /// A message to a client: the current state of one thing.
 ///
-/// @param id of the order, the coupon campaign or the release
+/// @param id the order, coupon campaign or release ID
 /// @param reason why an order ended
-/// @param position among the backorders or on the waitlist, from 1
-/// @param at time of the change
+/// @param position the 1-based position in the backorder queue or waitlist
+/// @param at the time of the change
 /// @param order the whole order after a change, so that a page need not ask for it
 public record Frame(
         Kind type,

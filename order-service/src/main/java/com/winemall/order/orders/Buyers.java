@@ -28,7 +28,7 @@ public interface Buyers {
     /// [#bySpending].
     List<Buyer> among(Collection<CustomerId> customers);
 
-    /// @param spent in minor units
+    /// @param spent the amount spent, in minor units
     /// @param orders the paid orders whose money has not all gone back
     /// @param lastOrderAt when the last of them was placed
     record Buyer(CustomerId customerId, long spent, int orders, Instant lastOrderAt) {}

@@ -32,7 +32,8 @@ public class CancelOrderHandler {
     /// Cancels the order. If a payment is under way, this first waits a few seconds for it to end.
     ///
     /// @param isAllowed whether the caller may cancel this order
-    /// @param wanted creates the cancellation, with its reason and notes, for the locked order
+    /// @param wanted the function that creates the cancellation, with its reason and notes, from
+    ///   the locked order
     /// @return empty if there is no such order, or the caller may not cancel it
     public Optional<CancellationOutcome> handle(
             OrderId id, Predicate<Order> isAllowed, Function<Order, Order.Cancellation> wanted) {

@@ -42,8 +42,9 @@ public class CheckoutCommits implements CommitOwner {
     /// Applies a rule to a customer's own order, and waits for the commit. If two steps of a commit
     /// are for the same order, the second sees what the first has done.
     ///
-    /// @param rule runs on another thread, and runs again if the shared commit fails. It should
-    ///   return a refusal rather than throw it, because an exception splits the commit up.
+    /// @param rule the rule to apply. It runs on another thread, and is retried if the group commit
+    ///   fails. It should return rejections instead of throwing, because an exception splits the
+    ///   batch
     /// @return empty if there is no such order, or it belongs to another customer
     /// @throws GroupCommit.Overloaded if too many are waiting; nothing was changed
     @SuppressWarnings("unchecked") // each step gets the result of its own rule
@@ -81,7 +82,7 @@ public class CheckoutCommits implements CommitOwner {
         return commits;
     }
 
-    /// @param customer null for an answer of the provider
+    /// @param customer the customer ID, or null for a provider response
     record Step(OrderId id, @Nullable CustomerId customer, Function<LockedOrder, ?> rule) {
 
         boolean isAnswer() {

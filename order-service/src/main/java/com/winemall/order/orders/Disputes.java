@@ -17,10 +17,14 @@ public interface Disputes extends OrderTable<OrderDispute> {
 
     /// Lists disputes, the one with the next deadline first.
     ///
-    /// @param order null for the open disputes of all orders
+    /// @param order the order ID, or null for all open disputes
     List<OfOrder> list(@Nullable UUID order, long offset, int size);
 
     long count(@Nullable UUID order);
 
+    /// A payment dispute with its order ID.
+    ///
+    /// @param orderId the order ID
+    /// @param dispute the dispute details
     record OfOrder(OrderId orderId, @JsonUnwrapped Dispute dispute) {}
 }

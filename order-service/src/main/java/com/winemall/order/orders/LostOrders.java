@@ -33,9 +33,9 @@ public class LostOrders {
 
     /// The order belongs to no sale, because its sale has lost the record of it, too.
     ///
-    /// @param lines empty if no service knows them any more
+    /// @param lines the line items; empty if no service still has them
     /// @param intent the provider's record of its money; null if there is none, or it is not known
-    /// @param message for the customer
+    /// @param message the message for the customer
     /// @return false if the order exists; nothing has changed then
     public boolean cancel(
             OrderId id,

@@ -140,7 +140,7 @@ public class OrderBatches {
 
     /// Handles the orders that are due. It skips orders that another transaction has locked.
     ///
-    /// @param resendsDueBy see [Orders#lockDue]
+    /// @param resendsDueBy the cut-off time for resends; see [Orders#lockDue]
     /// @return the orders that were due
     public List<Order> handleDue(Instant resendsDueBy, int max) {
         var due = orders.lockDue(clock.instant(), resendsDueBy, max);

@@ -35,7 +35,7 @@ public interface OrderList {
 
     /// Returns the orders in the order in which they were stored.
     ///
-    /// @param method null for both methods
+    /// @param method the payment method, or null for both offline methods
     List<Order> withOfflinePayment(
             OpenMoney state, @Nullable PaymentMethod method, long offset, int size);
 
@@ -44,20 +44,20 @@ public interface OrderList {
     /// Returns the orders that were sent under any of these tracking numbers, and have changed
     /// since a time.
     ///
-    /// @param numbers in capitals, without spaces and hyphens
+    /// @param numbers the tracking numbers, in upper case without spaces or hyphens
     List<Order> sentUnder(Set<String> numbers, Instant since);
 
     /// Returns the orders that match each name. Names that match no order are left out.
     ///
-    /// @param names ids, or their last eight characters, in lower case
+    /// @param names the order IDs or their last eight characters, in lower case
     Map<String, List<OrderId>> named(Set<String> names);
 
-    /// @param status null for all
+    /// @param status the status filter, or null for all statuses
     /// @param text the id of an order or its last eight characters, the id of a customer, a product
     ///   or a sale, a coupon code, a tracking number, or a part of a wine's name; null for all. The
     ///   numbers of orders and parcels may have any separators, and may stand inside a longer text.
     /// @param placed the days on which the orders were placed
-    /// @param refunded see [Order#isRefunded]; null for all
+    /// @param refunded the filter on [Order#isRefunded], or null for all orders
     record Search(
             @Nullable OrderStatus status,
             @Nullable String text,

@@ -104,7 +104,7 @@ public class OrderWatchers implements OrderChangeListener {
             }
         }
 
-        /// @param otherwise returned if the time runs out
+        /// @param otherwise the fallback returned on timeout
         public Order await(Duration atMost, Order otherwise) {
             return future.completeOnTimeout(otherwise, atMost.toMillis(), TimeUnit.MILLISECONDS)
                     .join();

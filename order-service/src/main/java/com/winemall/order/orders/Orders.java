@@ -33,7 +33,8 @@ public interface Orders {
 
     /// Locks orders that are due, skipping those that another transaction has locked.
     ///
-    /// @param resendsDueBy replaces `now` for orders that wait for the saga and not for a customer
+    /// @param resendsDueBy the cut-off used instead of `now` for orders waiting on the saga rather
+    ///   than a customer
     List<Order> lockDue(Instant now, Instant resendsDueBy, int max);
 
     /// Locks the payments of orders that are already locked. Payments need their own lock, because
@@ -57,7 +58,7 @@ public interface Orders {
 
     /// A customer's orders, newest first.
     ///
-    /// @param status null for all
+    /// @param status the status filter, or null for all statuses
     /// @param after the list starts behind this order; null for the newest
     List<Order> of(
             CustomerId customer,
@@ -92,10 +93,10 @@ public interface Orders {
     /// @param max the number of orders for each customer; the newest are chosen
     List<CurrentStatus> currentStatuses(Collection<CustomerId> customers, Instant since, int max);
 
-    /// @param note for the courier
+    /// @param note the delivery instructions for the courier
     record Delivery(OrderId orderId, Fulfilment.Address address, @Nullable String note) {}
 
-    /// @param position in the backorder queue, from 1
+    /// @param position the 1-based position in the backorder queue
     record CurrentStatus(
             OrderId id,
             CustomerId customerId,

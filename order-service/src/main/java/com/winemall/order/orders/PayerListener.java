@@ -9,6 +9,6 @@ public interface PayerListener {
 
     /// Is called outside a transaction, and possibly several times for one order.
     ///
-    /// @param mailbox null if the token does not name one
+    /// @param mailbox the mailbox claim, or null if the access token has none
     void paying(Order order, @Nullable String mailbox);
 }

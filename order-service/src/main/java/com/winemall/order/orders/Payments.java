@@ -25,7 +25,7 @@ public interface Payments extends PaymentSteps.Attempts {
 
     /// Returns the payments whose last change was in this period, except those of free orders.
     ///
-    /// @param until exclusive
+    /// @param until the end of the range (exclusive)
     Map<OrderId, Payment> changed(Instant from, Instant until);
 
     /// Returns whether any money was ever taken, even if it was refunded later.
@@ -39,7 +39,7 @@ public interface Payments extends PaymentSteps.Attempts {
     /// Payments that the provider has to be called for, counted by status.
     List<UnderWay> underWay();
 
-    /// @param unanswered those whose last call had no answer
+    /// @param unanswered the number of payments whose last provider request got no response
     /// @param oldest the earliest time at which one of them last changed
     record UnderWay(PaymentStatus status, long payments, long unanswered, Instant oldest) {}
 }

@@ -7,7 +7,7 @@ import com.winemall.starter.web.idempotency.StoredAnswer;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// @param answer to store for a repeated request, if the request has an idempotency key
+/// @param answer the response to store for retries, if the request has an idempotency key
 public record PlaceOrder(Order order, @Nullable StoredAnswer answer) {
 
     public sealed interface Outcome {
@@ -28,7 +28,7 @@ public record PlaceOrder(Order order, @Nullable StoredAnswer answer) {
 
         /// The customer has to pay or cancel other orders first.
         ///
-        /// @param bottles in unpaid orders
+        /// @param bottles the bottles in unpaid orders
         record TooManyUnpaid(Bottles bottles, Bottles limit) implements Refusal {}
 
         /// Too many orders of the customer have ended unpaid.

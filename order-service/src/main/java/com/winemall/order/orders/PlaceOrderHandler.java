@@ -26,14 +26,18 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
 
-/// Places orders. Concurrent requests share a commit, and each is answered after it.
+/// Places orders. Each order and its `OrderPlaced` event are stored atomically (transactional
+/// outbox), and an idempotency key makes a request safe to retry.
+///
+/// Thread-safe. Concurrent requests share one transaction (group commit), and a bounded queue
+/// provides backpressure.
 @Component
 public class PlaceOrderHandler implements CommitOwner {
 
     private static final int BATCH_MAX = 200;
 
-    /// A batch waits this long for more orders. Kafka polls then contain many orders, so that all
-    /// services can handle them in batches.
+    /// How long a batch lingers for more orders. Larger batches fill Kafka polls, so downstream
+    /// services can batch too.
     private static final Linger LINGER = new Linger(Duration.ofMillis(20), Duration.ofMillis(300));
 
     private static final int QUEUE_MAX = 5_000;
@@ -62,6 +66,9 @@ public class PlaceOrderHandler implements CommitOwner {
                         "place-orders", transaction, this::placeAll, BATCH_MAX, LINGER, QUEUE_MAX);
     }
 
+    /// Places an order, blocking until its batch commits. A retry with the same idempotency key
+    /// gets the stored response, or is reported as in progress.
+    ///
     /// @throws GroupCommit.Overloaded if too many orders are waiting to be placed
     public Outcome handle(PlaceOrder command) {
         var answer = command.answer();
@@ -82,8 +89,8 @@ public class PlaceOrderHandler implements CommitOwner {
         }
     }
 
-    /// Refuses a new order during a holiday. A repeated request for an order from before the
-    /// holiday still gets its stored answer.
+    /// Rejects a new order during a holiday. A retry of an earlier order still gets its stored
+    /// response.
     private Outcome whileClosed(@Nullable StoredAnswer answer, Holiday holiday) {
         return Optional.ofNullable(answer)
                 .flatMap(it -> answers.find(it.key()))
@@ -133,8 +140,8 @@ public class PlaceOrderHandler implements CommitOwner {
         return answer == null || newKeys.contains(answer.key());
     }
 
-    /// Places an order that staff grant, in the transaction under way. It may exceed the customer's
-    /// limit of unpaid bottles, but is refused while the customer's orders are paused.
+    /// Places a staff-granted order in the caller's transaction. It may exceed the customer's limit
+    /// of unpaid bottles, but is rejected while the customer's ordering is paused.
     public Outcome placeGranted(Order order) {
         var refusal = limits.refuse(List.of(order), _ -> true).get(order.id());
         if (refusal != null) {

@@ -15,8 +15,11 @@ public interface RaisedLimits {
 
     void remove(Collection<CustomerId> customers);
 
-    /// @param bottlesMax in all unpaid orders of the customer; the shop's limit applies if it is
-    ///   higher
-    /// @param setBy the name of the administrator
+    /// A customer-specific limit on unpaid bottles.
+    ///
+    /// @param bottlesMax the maximum number of bottles across the customer's unpaid orders; the
+    ///   shop's limit applies if it is higher
+    /// @param setBy the name of the administrator who set the limit
+    /// @param setAt when the limit was set
     record RaisedLimit(int bottlesMax, String setBy, Instant setAt) {}
 }

@@ -26,7 +26,7 @@ public interface Refunds extends OrderTable<Refund> {
 
     /// Lists the refunds that customers still wait for, the oldest first.
     ///
-    /// @param state null for all states
+    /// @param state the state filter, or null for all states
     List<Refund> open(@Nullable RefundState state, long offset, int size);
 
     long countOpen(@Nullable RefundState state);

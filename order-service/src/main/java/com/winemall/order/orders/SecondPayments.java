@@ -13,7 +13,13 @@ public interface SecondPayments {
 
     long count();
 
-    /// @param amount in minor units
+    /// A duplicate online charge for an order paid at pick-up or by bank transfer.
+    ///
+    /// @param orderId the order ID
+    /// @param amount the amount charged, in minor units of the shop's currency
+    /// @param state the status of the automatic refund. `FAILED` means that staff must refund the
+    ///   charge at the provider
+    /// @param foundAt when the charge was detected
     @Schema(name = "SecondPayment")
     record Listed(OrderId orderId, long amount, State state, Instant foundAt) {}
 

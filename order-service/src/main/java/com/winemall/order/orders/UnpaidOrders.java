@@ -16,7 +16,7 @@ public interface UnpaidOrders {
     void lock(Set<CustomerId> customers);
 
     /// @param lapsedMax how many orders may end unpaid
-    /// @param since orders that ended unpaid before this time do not count
+    /// @param since the cut-off time; orders that ended unpaid earlier are ignored
     /// @return customers without such orders are left out
     Map<CustomerId, Unpaid> of(Set<CustomerId> customers, int lapsedMax, Instant since);
 
@@ -27,7 +27,7 @@ public interface UnpaidOrders {
     /// @return the units that the waiting and undecided backorders of these customers ask for
     Map<CustomerAndProduct, Integer> backorderedBy(Set<CustomerId> customers);
 
-    /// @param bottles in orders that can still be paid, or that the saga is deciding about
+    /// @param bottles the bottles in pending or payable orders
     /// @param lapsedAt when the first of the last `lapsedMax` unpaid orders ended; absent if there
     ///   were fewer
     record Unpaid(Bottles bottles, @Nullable Instant lapsedAt) {

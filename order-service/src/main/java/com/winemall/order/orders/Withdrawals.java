@@ -13,7 +13,7 @@ public interface Withdrawals extends OrderTable<Withdrawal> {
 
     /// Lists the withdrawals of all customers, the oldest first.
     ///
-    /// @param status null for those whose bottles staff wait for, whether or not they are refunded
+    /// @param status the status filter, or null for all returns awaiting receipt, refunded or not
     /// @param after the id of the withdrawal before the first one; null for the start
     List<Withdrawal> page(
             Withdrawal.@Nullable Status status, @Nullable UUID after, long offset, int size);

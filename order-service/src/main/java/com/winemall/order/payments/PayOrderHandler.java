@@ -134,7 +134,7 @@ public class PayOrderHandler {
         return PaymentRules.refusal(order, settings.get().fulfilment(), clock.instant());
     }
 
-    /// @param payment null if the order cannot be paid. The second request of a double click finds
-    ///   it PAYING, for example.
+    /// @param payment the payment, or null if the order is not payable, as when a double click's
+    ///   second request finds it PAYING
     private record Attempt(Order order, @Nullable Payment payment) {}
 }

@@ -25,9 +25,16 @@ public interface Allocations {
 
     long countLog(SaleId id);
 
-    /// An entry of the log, with what has become of its order.
+    /// An allocation log entry, with the current status of its order.
     ///
-    /// @param number from 1, without gaps
+    /// @param number the gapless sequence number, starting at 1
+    /// @param at when the action occurred
+    /// @param action the action type
+    /// @param customerId the affected customer's ID, if any
+    /// @param quantity the number of units involved
+    /// @param orderId the related order's ID, if any
+    /// @param orderStatus the current order status
+    /// @param staff the staff member who performed the action, if any
     record LoggedAction(
             long number,
             Instant at,

@@ -62,11 +62,18 @@ public interface Ballots {
     /// Returns parts of a file, and no bytes after its last one. A part of the outcomes is one
     /// line, and a part of the other files has up to [#LINES_PER_READ] lines.
     ///
-    /// @param first from 1
-    /// @param last inclusive
+    /// @param first the first part number, starting at 1
+    /// @param last the last part number (inclusive)
     byte[] parts(SaleId offer, BallotFile.Kind file, int first, int last);
 
-    /// @param quantity the units with which the order was placed
+    /// A ballot winner for one wine.
+    ///
+    /// @param productId the product ID
+    /// @param place the position in the draw for this wine
+    /// @param customerId the customer ID
+    /// @param orderId the order ID
+    /// @param quantity the number of units originally ordered
+    /// @param orderStatus the current order status
     record Winner(
             ProductId productId,
             int place,

@@ -47,7 +47,7 @@ public class GrantRequestHandler {
         this.clock = clock;
     }
 
-    /// @param orderId of the order to place
+    /// @param orderId the ID for the new order
     public Outcome handle(SaleId saleId, UUID requestId, int quantity, OrderId orderId) {
         // The release is locked, so that its cancellation either sees the order or prevents it.
         return changes.change(

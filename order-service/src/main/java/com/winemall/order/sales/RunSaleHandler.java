@@ -67,9 +67,10 @@ public class RunSaleHandler {
     /// have arrived. An offer that is over refuses each change because of its status, even one that
     /// is invalid, too.
     ///
-    /// @param change makes the plans of all items from the locked offer; if it throws, nothing
+    /// @param change the function that derives all item plans from the locked offer; if it throws,
+    ///   nothing changes
+    /// @param leftover the function that supplies the leftover destination for an item whose wine
     ///   changes
-    /// @param leftover of an item that gets a new wine
     public Optional<Outcome> replan(
             SaleId id,
             Function<Offer, List<SalePlan>> change,
@@ -215,7 +216,7 @@ public class RunSaleHandler {
                 });
     }
 
-    /// @param fact is logged unless the rule refuses
+    /// @param fact the message to log unless the rule rejects the command
     private Optional<Outcome> command(
             SaleId id, String fact, Function<LockedSale, Optional<SaleRefusal>> rule) {
         Optional<Outcome> outcome =

@@ -90,7 +90,7 @@ public class SaleChanges implements PollingJob {
 
     /// Stores a new offer, and asks product-service for its units.
     ///
-    /// @param plans one for each item
+    /// @param plans the plans, one per item
     @Transactional
     public Offer schedule(
             SaleKind kind, List<SalePlan> plans, Function<SalePlan, Leftover> leftover) {
@@ -185,7 +185,7 @@ public class SaleChanges implements PollingJob {
     /// Raises the quantity of a release after product-service has moved the rest of an allocation
     /// to it. If the release cannot grow, the units go back to the stock when it ends.
     ///
-    /// @param granted all units that the release has ever got
+    /// @param granted the cumulative units granted to the release
     private void takeTransfer(SaleId item, int granted) {
         var offer = lock(item);
         var release = offer.item(item);

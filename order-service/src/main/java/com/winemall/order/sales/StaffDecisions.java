@@ -18,7 +18,7 @@ public interface StaffDecisions {
     /// An entrant of a ballot has an entry that is not withdrawn. An entrant of a release has a lot
     /// that is not drawn, a place on the waitlist, or an unpaid order.
     ///
-    /// @param id names this decision
+    /// @param id the decision ID
     /// @return false if the member is an entrant
     boolean add(UUID id, SaleId offer, CustomerId member);
 

@@ -94,9 +94,14 @@ class OpeningChecklist {
         return new TrialOrder(order.id(), order.status(), hasFailed);
     }
 
-    /// @param missingParticulars the fields of the seller that the law demands
-    /// @param withdrawalDaysMin the days for a return that the law demands
-    /// @param trialOrder the newest order; absent if there is none
+    /// The shop's launch checklist.
+    ///
+    /// @param settings the current shop settings
+    /// @param gaps the setup steps that are still incomplete
+    /// @param missingParticulars the legally required business details that are missing, by field
+    ///   name
+    /// @param withdrawalDaysMin the statutory minimum return period, in days
+    /// @param trialOrder the most recent order, if any
     record Checklist(
             ShopSettings settings,
             List<OpeningGap> gaps,
@@ -104,6 +109,10 @@ class OpeningChecklist {
             int withdrawalDaysMin,
             @Nullable TrialOrder trialOrder) {}
 
-    /// @param paymentFailed whether the last attempt to pay has failed
+    /// The test order on the launch checklist.
+    ///
+    /// @param id the order ID
+    /// @param status the order status
+    /// @param paymentFailed whether the last payment attempt failed
     record TrialOrder(OrderId id, OrderStatus status, boolean paymentFailed) {}
 }

@@ -19,12 +19,12 @@ class OpeningController {
     }
 
     @Operation(
-            summary = "Get what keeps the shop from opening",
+            summary = "Retrieve the launch checklist",
             description =
                     """
-                    The shop cannot open for the first time while any of the `gaps` remains. Until
-                    it is open, orders, entries and allocation requests of callers who are not staff
-                    get `SHOP_NOT_OPEN`.
+                    All `gaps` must be resolved before the shop first opens. Until it is open,
+                    orders, entries and allocation requests from non-staff callers fail with
+                    `SHOP_NOT_OPEN`.
                     """)
     @RolesAllowed("ADMIN")
     @GetMapping("/api/opening")

@@ -78,7 +78,7 @@ class SaveSettingsHandler {
     /// Saving the values that are already saved changes nothing, so a request can be repeated.
     ///
     /// @param basedOn the version of the settings that the editor has seen
-    /// @param edit makes the new section from the newest settings
+    /// @param edit the function that derives the new section from the latest settings
     /// @throws ProblemException if the section was changed after `basedOn`, or breaks a rule, or
     ///   has a new bank account and the editor has not just logged in
     void handle(

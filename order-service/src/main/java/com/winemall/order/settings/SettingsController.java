@@ -82,11 +82,11 @@ class SettingsController {
     }
 
     @Operation(
-            summary = "Get the shop's settings",
+            summary = "Retrieve shop settings",
             description =
                     """
-                    `settings` has all sections and a `version`, which a call that saves a section
-                    takes as `basedOn`. `proposals` has the usual values of each known country.
+                    Returns all sections and their `version`, to send as `basedOn` when updating a
+                    section. `proposals` lists suggested values for each known country.
                     """)
     @RolesAllowed("ADMIN")
     @GetMapping("/api/settings")
@@ -102,8 +102,8 @@ class SettingsController {
     }
 
     @Operation(
-            summary = "List the changes of the settings, newest first",
-            description = "Each change says who has saved which section.")
+            summary = "List settings changes",
+            description = "Returns who changed which section, newest first.")
     @RolesAllowed("ADMIN")
     @GetMapping("/api/settings/changes")
     PageOf<SettingsChange> changes(@Valid Paging paging) {
@@ -112,13 +112,13 @@ class SettingsController {
     }
 
     @Operation(
-            summary = "Open the shop, or close it to visitors",
+            summary = "Open or close the shop",
             description =
                     """
-                    The shop cannot open without the seller's particulars. While `GET /api/opening`
-                    lists a gap, the request to open for the first time gets `CHECKLIST_INCOMPLETE`
-                    with `gaps`. `value` is the whole section, and `basedOn` is the `version` that
-                    was read.
+                    Opening requires the business details. The first opening fails with
+                    `CHECKLIST_INCOMPLETE` and `gaps` until the checklist at `GET /api/opening` is
+                    complete. Send the complete section as `value`, and the `version` you last read
+                    as `basedOn`.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes({"409 CHECKLIST_INCOMPLETE", "409 SELLER_INCOMPLETE", "409 SETTINGS_CHANGED"})
@@ -128,11 +128,12 @@ class SettingsController {
     }
 
     @Operation(
-            summary = "Save the shop's name, logo, colour and first page",
+            summary = "Update branding",
             description =
                     """
-                    `logo` and `picture` are names from `POST /api/settings/pictures`. `value` is
-                    the whole section, and `basedOn` is the `version` that was read.
+                    Sets the shop's name, logo, colour and home page. Upload `logo` and `picture`
+                    with `POST /api/settings/pictures` first. Send the complete section as `value`,
+                    and the `version` you last read as `basedOn`.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes("409 SETTINGS_CHANGED")
@@ -142,9 +143,12 @@ class SettingsController {
     }
 
     @Operation(
-            summary = "Save the seller's particulars",
+            summary = "Update business details",
             description =
-                    "`value` is the whole section, and `basedOn` is the `version` that was read.")
+                    """
+                    Send the complete section as `value`, and the `version` you last read as
+                    `basedOn`.
+                    """)
     @RolesAllowed("ADMIN")
     @ProblemCodes({"409 SELLER_INCOMPLETE", "409 SETTINGS_CHANGED"})
     @PutMapping("/api/settings/merchant")
@@ -153,12 +157,12 @@ class SettingsController {
     }
 
     @Operation(
-            summary = "Save the country, the time zone and the currency",
+            summary = "Update regional settings",
             description =
                     """
-                    The call also takes a `vatPercent`. The currency and the time zone cannot change
-                    once an order exists. `value` is the whole section, and `basedOn` is the
-                    `version` that was read.
+                    Sets the country, time zone and currency, and optionally `vatPercent`. The
+                    currency and time zone are locked once an order exists. Send the complete
+                    section as `value`, and the `version` you last read as `basedOn`.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes({"409 REGION_FIXED", "409 SELLER_INCOMPLETE", "409 SETTINGS_CHANGED"})
@@ -180,12 +184,12 @@ class SettingsController {
     }
 
     @Operation(
-            summary = "Save the languages of pages and mails",
+            summary = "Update languages",
             description =
                     """
-                    The main language is the first of `offered`. A member whose `locale` is not
-                    among them gets mails and timelines in the main language. `value` is the whole
-                    section, and `basedOn` is the `version` that was read.
+                    The first language in `offered` is the default, which is used for emails and
+                    timelines if a customer's `locale` is not offered. Send the complete section as
+                    `value`, and the `version` you last read as `basedOn`.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes("409 SETTINGS_CHANGED")
@@ -195,21 +199,22 @@ class SettingsController {
     }
 
     @Operation(
-            summary = "Save the cost and the countries of delivery",
+            summary = "Update delivery settings",
             description =
                     """
-                    If there are `zones`, at most 30, they apply instead of `cost`, `freeFrom` and
-                    `countries`. Empty `countries` mean all. `postalCodes` are up to 200 beginnings
-                    (`63`) or ranges (`63000..63644`) in one country. `prices` are those of 1 to 12
-                    ever larger parcels of `upTo` bottles, and the last may be for any number. The
-                    answer is 400 for an entry with which no code of that country can begin, and for
-                    zones that overlap unless one is narrower.
+                    `zones` (up to 30) override `cost`, `freeFrom` and `countries`. An empty
+                    `countries` means all countries. `postalCodes` lists up to 200 prefixes (`63`)
+                    or ranges (`63000..63644`) in one country. `prices` lists 1 to 12 rates by
+                    ascending parcel size (`upTo` bottles); the last can be unlimited. Returns 400
+                    if a pattern cannot match any postal code in its country, or if zones overlap
+                    and neither is narrower.
 
-                    A zone's `vat` is the shop's rate, a `percent` of its own, or an export without
-                    VAT, which the shop's own country cannot be. A zone without `vat` keeps that of
-                    the saved zone with the same places, or else with the same name.
+                    A zone's `vat` is the shop's rate, its own `percent`, or a VAT-exempt export
+                    (not allowed for the shop's country). If omitted, it is taken from the saved
+                    zone with the same area, or otherwise the same name.
 
-                    `value` is the whole section, and `basedOn` is the `version` that was read.
+                    Send the complete section as `value`, and the `version` you last read as
+                    `basedOn`.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes("409 SETTINGS_CHANGED")
@@ -219,15 +224,14 @@ class SettingsController {
     }
 
     @Operation(
-            summary = "Save the stores and their hours",
+            summary = "Update pick-up settings",
             description =
                     """
-                    A store's new address is mailed to the customers who are still to come there. A
-                    removed store stays in `removedStores`, and cannot be removed while unfinished
-                    orders name it. Turning pick-up off gets `NO_WAY_TO_PAY` if it would take away
-                    the last payment method that works for all customers.
-
-                    `value` is the whole section, and `basedOn` is the `version` that was read.
+                    If a store's address changes, customers with pending pick-ups there are emailed.
+                    A store with open orders cannot be removed; removed stores remain in
+                    `removedStores`. Disabling pick-up fails with `NO_WAY_TO_PAY` if no payment
+                    method would remain that works for all customers. Send the complete section as
+                    `value`, and the `version` you last read as `basedOn`.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes({"409 NO_WAY_TO_PAY", "409 SETTINGS_CHANGED", "409 STORE_IN_USE"})
@@ -237,9 +241,12 @@ class SettingsController {
     }
 
     @Operation(
-            summary = "Save the VAT rate",
+            summary = "Update the VAT rate",
             description =
-                    "`value` is the whole section, and `basedOn` is the `version` that was read.")
+                    """
+                    Send the complete section as `value`, and the `version` you last read as
+                    `basedOn`.
+                    """)
     @RolesAllowed("ADMIN")
     @ProblemCodes("409 SETTINGS_CHANGED")
     @PutMapping("/api/settings/vat")
@@ -248,14 +255,14 @@ class SettingsController {
     }
 
     @Operation(
-            summary = "Turn invoices on or off, and save what they say",
+            summary = "Update invoicing settings",
             description =
                     """
-                    Each payment that is booked while `enabled` is true gets an invoice. Invoices
-                    need the seller's particulars, and a `vatNumber` unless these have a
-                    `businessNumber`. A `prefix` has capital letters, digits and hyphens, and a new
-                    one begins a new series of numbers.
-                    `value` is the whole section, and `basedOn` is the `version` that was read.
+                    Each payment booked while `enabled` is true gets an invoice. Invoicing requires
+                    the business details, and a `vatNumber` unless they include a `businessNumber`.
+                    `prefix` accepts capital letters, digits and hyphens; a new prefix starts a new
+                    number sequence. Send the complete section as `value`, and the `version` you
+                    last read as `basedOn`.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes({"409 SELLER_INCOMPLETE", "409 SETTINGS_CHANGED"})
@@ -270,9 +277,12 @@ class SettingsController {
     }
 
     @Operation(
-            summary = "Save the times to pay",
+            summary = "Update payment windows",
             description =
-                    "`value` is the whole section, and `basedOn` is the `version` that was read.")
+                    """
+                    Send the complete section as `value`, and the `version` you last read as
+                    `basedOn`.
+                    """)
     @RolesAllowed("ADMIN")
     @ProblemCodes("409 SETTINGS_CHANGED")
     @PutMapping("/api/settings/times-to-pay")
@@ -281,16 +291,15 @@ class SettingsController {
     }
 
     @Operation(
-            summary = "Save the payment methods",
+            summary = "Update payment methods",
             description =
                     """
-                    At least one payment method has no `groupIds`, and one has to work for all
-                    customers. The times are from `PT1M` to `P14D`. `TRANSFER` needs an account;
-                    without `account`, the earlier one stays. A `number` that begins with two
-                    letters and two digits has to be a valid IBAN. Another account needs a login of
-                    the last five minutes.
-
-                    `value` is the whole section, and `basedOn` is the `version` that was read.
+                    At least one method must have no `groupIds`, and one must work for all
+                    customers. Payment windows range from `PT1M` to `P14D`. `TRANSFER` requires a
+                    bank account; omit `account` to keep the current one. A `number` starting with
+                    two letters and two digits must be a valid IBAN. Changing the account requires
+                    step-up authentication: a login within the last five minutes. Send the complete
+                    section as `value`, and the `version` you last read as `basedOn`.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes({
@@ -304,9 +313,12 @@ class SettingsController {
     }
 
     @Operation(
-            summary = "Save the limits of unpaid and reserved orders",
+            summary = "Update order limits",
             description =
-                    "`value` is the whole section, and `basedOn` is the `version` that was read.")
+                    """
+                    Sets the limits on unpaid orders and backorders. Send the complete section as
+                    `value`, and the `version` you last read as `basedOn`.
+                    """)
     @RolesAllowed("ADMIN")
     @ProblemCodes("409 SETTINGS_CHANGED")
     @PutMapping("/api/settings/limits")
@@ -315,9 +327,12 @@ class SettingsController {
     }
 
     @Operation(
-            summary = "Save what needs a proof of age",
+            summary = "Update age verification settings",
             description =
-                    "`value` is the whole section, and `basedOn` is the `version` that was read.")
+                    """
+                    Send the complete section as `value`, and the `version` you last read as
+                    `basedOn`.
+                    """)
     @RolesAllowed("ADMIN")
     @ProblemCodes("409 SETTINGS_CHANGED")
     @PutMapping("/api/settings/age")
@@ -326,11 +341,11 @@ class SettingsController {
     }
 
     @Operation(
-            summary = "Publish a new version of the terms of sale",
+            summary = "Publish the terms of sale",
             description =
                     """
-                    A new wording becomes a new version, such as `2026-12-20.1`. `value` is the
-                    whole section, and `basedOn` is the `version` that was read.
+                    Changed wording creates a new version, such as `2026-12-20.1`. Send the complete
+                    section as `value`, and the `version` you last read as `basedOn`.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes("409 SETTINGS_CHANGED")
@@ -348,11 +363,11 @@ class SettingsController {
     }
 
     @Operation(
-            summary = "Publish a new version of the privacy policy",
+            summary = "Publish the privacy policy",
             description =
                     """
-                    A new wording becomes a new version, such as `2026-12-20.1`. `value` is the
-                    whole section, and `basedOn` is the `version` that was read.
+                    Changed wording creates a new version, such as `2026-12-20.1`. Send the complete
+                    section as `value`, and the `version` you last read as `basedOn`.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes("409 SETTINGS_CHANGED")
@@ -369,7 +384,10 @@ class SettingsController {
         return find();
     }
 
-    /// Gateways read earlier versions here. The path has no route from outside.
+    /// Serves earlier versions of legal texts to gateways. This endpoint is internal.
+    ///
+    /// @param section the settings section of the legal text
+    /// @param version the text version
     @RolesAllowed(AccessRules.SERVICE)
     @GetMapping("/shop-texts/{section}/{version}")
     LocalizedText text(@PathVariable SectionName section, @PathVariable String version) {
@@ -401,11 +419,14 @@ class SettingsController {
         return form.after(last, now, mayHaveLostOne);
     }
 
-    /// @param lastChanges one for each section that was ever saved. The other sections have the
-    ///   values of the properties.
-    /// @param regionFixed whether an order exists, so that the currency and the zone cannot change
-    /// @param countries all that the sections accept
-    /// @param proposals the values for each country that the shop knows
+    /// The shop settings, with metadata for editing them.
+    ///
+    /// @param settings the current shop settings
+    /// @param lastChanges the latest change to each saved section. Sections that were never saved
+    ///   use the configured defaults
+    /// @param regionFixed whether the currency and time zone are locked because an order exists
+    /// @param countries all accepted country codes
+    /// @param proposals the suggested settings for each known country
     record SettingsView(
             ShopSettings settings,
             List<SettingsChange> lastChanges,

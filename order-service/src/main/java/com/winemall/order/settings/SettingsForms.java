@@ -59,15 +59,28 @@ final class SettingsForms {
 
     private SettingsForms() {}
 
-    /// @param basedOn the `version` of the settings that the editor has read
+    /// An update to one settings section, with optimistic locking.
+    ///
+    /// @param basedOn the settings version that the client last read
+    /// @param value the complete new contents of the section
     record Edit<T>(@Min(0) long basedOn, @NotNull @Valid T value) {}
 
+    /// The setting that opens or closes the shop.
+    ///
+    /// @param settings the section's single-value settings, by name
     record OpeningForm(@JsonAnySetter @Schema(hidden = true) Map<String, JsonNode> settings)
             implements SectionForm<Opening> {}
 
+    /// The VAT settings to save.
+    ///
+    /// @param settings the section's single-value settings, by name
     record VatForm(@JsonAnySetter @Schema(hidden = true) Map<String, JsonNode> settings)
             implements SectionForm<Vat> {}
 
+    /// The invoicing settings to save.
+    ///
+    /// @param closingText the text printed at the end of each invoice
+    /// @param settings the section's single-value settings, by name
     record InvoicingForm(
             @Nullable @Valid ShortText closingText,
             @JsonAnySetter @Schema(hidden = true) Map<String, JsonNode> settings)
@@ -79,15 +92,32 @@ final class SettingsForms {
         }
     }
 
+    /// The payment windows to save.
+    ///
+    /// @param settings the section's single-value settings, by name
     record TimesToPayForm(@JsonAnySetter @Schema(hidden = true) Map<String, JsonNode> settings)
             implements SectionForm<TimesToPay> {}
 
+    /// The limits on unpaid orders and backorders to save.
+    ///
+    /// @param settings the section's single-value settings, by name
     record LimitsForm(@JsonAnySetter @Schema(hidden = true) Map<String, JsonNode> settings)
             implements SectionForm<CustomerLimits> {}
 
+    /// The age verification settings to save.
+    ///
+    /// @param settings the section's single-value settings, by name
     record AgeForm(@JsonAnySetter @Schema(hidden = true) Map<String, JsonNode> settings)
             implements SectionForm<AgeRule> {}
 
+    /// The branding settings to save.
+    ///
+    /// @param name the shop name
+    /// @param logo the logo's image name, from `POST /api/settings/pictures`
+    /// @param accent the accent colour in hexadecimal, such as `#7b1e3a`
+    /// @param intro the introduction on the home page
+    /// @param picture the home page's image name, from `POST /api/settings/pictures`
+    /// @param settings the section's single-value settings, by name
     record LookForm(
             @NotBlank @Size(max = 60) @Pattern(regexp = ONE_LINE, message = NOT_ONE_LINE)
                     String name,
@@ -109,7 +139,11 @@ final class SettingsForms {
         }
     }
 
-    /// Which particulars are required depends on the country.
+    /// The business details to save. The required fields depend on the shop's country.
+    ///
+    /// @param name the legal business name
+    /// @param email the business's contact email address
+    /// @param settings the section's single-value settings, by name
     record MerchantForm(
             @Nullable @Size(max = 100) @Pattern(regexp = ONE_LINE, message = NOT_ONE_LINE)
                     String name,
@@ -123,9 +157,13 @@ final class SettingsForms {
         }
     }
 
-    /// @param zone a region of the IANA database, such as `Europe/Paris`
-    /// @param currency its ISO 4217 code
-    /// @param vatPercent is saved with the region, if it is given
+    /// The regional settings to save.
+    ///
+    /// @param country the ISO 3166-1 alpha-2 country code
+    /// @param zone the IANA time zone, such as `Europe/Paris`
+    /// @param currency the ISO 4217 currency code
+    /// @param vatPercent an optional VAT rate to save with the region, as a percentage
+    /// @param settings the section's single-value settings, by name
     record RegionForm(
             @NotNull String country,
             @NotNull String zone,
@@ -154,7 +192,12 @@ final class SettingsForms {
         }
     }
 
-    /// Paragraphs are separated by an empty line, and a line that begins with `# ` is a heading.
+    /// A legal text, by language. Blank lines separate paragraphs, and a line starting with `# ` is
+    /// a heading.
+    ///
+    /// @param ko the Korean text
+    /// @param en the English text
+    /// @param others the text in other languages, by language code
     record LegalTextForm(
             @NotBlank @Size(max = 40_000) String ko,
             @NotBlank @Size(max = 60_000) String en,
@@ -184,8 +227,13 @@ final class SettingsForms {
         }
     }
 
-    /// @param countries empty for all countries
-    /// @param zones if there are any, they apply instead of `cost`, `freeFrom` and `countries`
+    /// The delivery settings to save.
+    ///
+    /// @param countries the ISO 3166-1 alpha-2 codes of the destination countries; empty for all
+    ///   countries
+    /// @param zones the delivery zones, which override the flat cost, the free delivery threshold
+    ///   and `countries`
+    /// @param settings the section's single-value settings, by name
     record DeliveryForm(
             @NotNull @Size(max = 250) List<@NotNull String> countries,
             @Nullable @Size(max = 30) List<@NotNull @Valid ZoneForm> zones,
@@ -202,6 +250,10 @@ final class SettingsForms {
         }
     }
 
+    /// The pick-up settings to save.
+    ///
+    /// @param stores all pick-up locations; omitted stores are removed
+    /// @param settings the section's single-value settings, by name
     record PickupForm(
             @NotNull @Size(max = 30) List<@NotNull @Valid StoreForm> stores,
             @JsonAnySetter @Schema(hidden = true) Map<String, JsonNode> settings)
@@ -214,7 +266,14 @@ final class SettingsForms {
         }
     }
 
-    /// @param id chosen by the client for a new store
+    /// A pick-up location to save.
+    ///
+    /// @param id the store ID; generated by the client for a new store
+    /// @param name the store name
+    /// @param address the store address
+    /// @param hours the opening hours
+    /// @param licence the store's alcohol licence number
+    /// @param closed whether the store is closed to new orders
     record StoreForm(
             @NotNull UUID id,
             @NotNull @Valid ShortText name,
@@ -229,7 +288,11 @@ final class SettingsForms {
         }
     }
 
-    /// @param account absent to keep the earlier one
+    /// The payment method settings to save.
+    ///
+    /// @param offered the payment methods to offer
+    /// @param account the bank account for transfers; omit to keep the current one
+    /// @param settings the section's single-value settings, by name
     record WaysToPayForm(
             @NotNull @Size(min = 1) List<@NotNull @Valid PaymentMethodForm> offered,
             @Nullable @Valid BankAccountForm account,
@@ -248,6 +311,11 @@ final class SettingsForms {
         }
     }
 
+    /// The bank account that receives transfers.
+    ///
+    /// @param bank the bank name
+    /// @param number the IBAN or account number
+    /// @param holder the account holder's name
     record BankAccountForm(
             @NotBlank @Size(max = 100) @Pattern(regexp = ONE_LINE, message = NOT_ONE_LINE)
                     String bank,
@@ -265,7 +333,10 @@ final class SettingsForms {
         }
     }
 
-    /// @param offered the main language first
+    /// The language settings to save.
+    ///
+    /// @param offered the languages to offer, default language first
+    /// @param settings the section's single-value settings, by name
     record LanguagesForm(
             @NotNull @Size(min = 1, max = 50) List<@NotNull Language> offered,
             @JsonAnySetter @Schema(hidden = true) Map<String, JsonNode> settings)
@@ -280,6 +351,11 @@ final class SettingsForms {
         }
     }
 
+    /// A short text, by language.
+    ///
+    /// @param ko the Korean text
+    /// @param en the English text
+    /// @param others the text in other languages, by language code
     record ShortText(
             @NotBlank @Size(max = 400) String ko,
             @NotBlank @Size(max = 400) String en,

@@ -133,9 +133,15 @@ select exists (select 1 from settings_change
         return JSON.readValue(json, new TypeReference<>() {});
     }
 
-    /// @param version of the settings after this change
-    /// @param before the section's fields; absent for the first version of a text
-    /// @param changedByName the administrator's name at that time
+    /// An entry in the settings history.
+    ///
+    /// @param version the settings version after the change
+    /// @param section the section that changed
+    /// @param before the section's previous values; absent for the first version of a legal text
+    /// @param after the section's new values
+    /// @param changedBy the administrator's account ID
+    /// @param changedByName the administrator's name at the time
+    /// @param at when the change was saved
     record SettingsChange(
             long version,
             SectionName section,

@@ -22,14 +22,13 @@ class ShopPictureController {
         this.pictures = pictures;
     }
 
-    /// The picture is shown once its name is saved in the section `look` or in a story.
     @Operation(
-            summary = "Upload a logo, or a picture for the first page or a sale event",
+            summary = "Upload a shop image",
             description =
                     """
-                    The body is a JPEG or PNG file of at most 4 million pixels. The `name` of the
-                    answer is for `logo` or `picture` in the section `look`, or for `picture` in the story of a
-                    sale event.
+                    The body is a JPEG or PNG of up to 4 megapixels. To display it, save the
+                    returned `name` as `logo` or `picture` in the `look` settings, or as `picture`
+                    in a sale's story.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes("422 UNREADABLE_PHOTO")
@@ -41,7 +40,9 @@ class ShopPictureController {
         return new UploadedPicture(name);
     }
 
-    /// Gateways read a picture here, as JSON, and keep it. The path has no route from outside.
+    /// Serves an image as JSON for gateways to cache. This endpoint is internal.
+    ///
+    /// @param name the image name
     @RolesAllowed(AccessRules.SERVICE)
     @GetMapping("/shop-pictures/{name}")
     Photo find(@PathVariable String name) {
@@ -52,5 +53,8 @@ class ShopPictureController {
                                 CommonProblem.NOT_FOUND, "The shop has no such picture"));
     }
 
+    /// An uploaded image.
+    ///
+    /// @param name the image name, for use in the branding settings or a sale's story
     record UploadedPicture(String name) {}
 }

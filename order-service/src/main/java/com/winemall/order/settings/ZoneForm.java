@@ -24,9 +24,16 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// A [DeliveryZone] as the merchant enters it.
+/// A delivery zone to save.
 ///
-/// @param vat absent to keep that of the saved zone, because clients of version 1.0.0 send none
+/// @param name the zone name
+/// @param countries the ISO 3166-1 alpha-2 codes of the destination countries; empty for all
+///   countries
+/// @param postalCodes the postal code prefixes (`63`) or ranges (`63000..63644`) within one country
+/// @param prices the delivery rates, by ascending parcel size
+/// @param freeFrom the free delivery threshold, in minor units of the shop's currency; absent if
+///   there is none
+/// @param vat the zone's VAT treatment; omit to keep the saved value, as version 1.0.0 clients do
 record ZoneForm(
         @NotBlank @Size(max = 40) String name,
         @NotNull @Size(max = 250) List<@NotNull String> countries,
@@ -35,10 +42,19 @@ record ZoneForm(
         @Nullable @Min(0) @Max(DeliveryOffer.AMOUNT_MAX) Long freeFrom,
         @Nullable @Valid ZoneVatForm vat) {
 
+    /// The delivery rate for one parcel size.
+    ///
+    /// @param upTo the maximum number of bottles; omit in the last rate for no limit
+    /// @param cost the delivery cost, in minor units of the shop's currency
     record ZonePriceForm(
             @Nullable @Min(1) @Max(10_000) Integer upTo,
             @Min(0) @Max(DeliveryOffer.AMOUNT_MAX) long cost) {}
 
+    /// A delivery zone's VAT treatment.
+    ///
+    /// @param kind whether the zone uses the shop's rate, has its own rate, or is a VAT-exempt
+    ///   export
+    /// @param percent the VAT rate as a percentage, for `OWN_RATE`
     record ZoneVatForm(
             @NotNull ZoneVat.Kind kind,
             @Nullable

@@ -25,13 +25,12 @@ import org.springframework.web.bind.annotation.RestController;
 class ZonePreviewController {
 
     @Operation(
-            summary = "Check the places of delivery zones, and find the zone of a postal code",
+            summary = "Preview delivery zones",
             description =
                     """
-                    Nothing is saved. An entry without `range` is not understood. `level` is
-                    `PREFIX`, or the British `AREA`, `DISTRICT` or `SECTOR`. `conflictsWith` is the
-                    index of a zone that overlaps this one while neither is narrower, and
-                    `place.zone` is the index of the zone of `place`.
+                    Validates draft zones and finds the zone for a test destination, without saving.
+                    A postal code pattern without `range` is invalid. `conflictsWith` and
+                    `place.zone` are indexes into `zones`.
                     """)
     @RolesAllowed("ADMIN")
     @PostMapping("/api/settings/delivery/previews")
@@ -62,11 +61,20 @@ class ZonePreviewController {
         return new ZonesPreview(previews, place == null ? null : place.in(tariff, zones));
     }
 
+    /// A request to preview delivery zones.
+    ///
+    /// @param zones the zones to validate
+    /// @param place an optional destination to match against the zones
     record ZoneDrafts(
             @NotNull @Size(max = 30) List<@NotNull @Valid ZoneDraft> zones,
             @Nullable @Valid TriedPlace place) {}
 
-    /// The places of a [ZoneForm].
+    /// The area covered by a draft delivery zone.
+    ///
+    /// @param countries the ISO 3166-1 alpha-2 codes of the destination countries; empty for all
+    ///   countries
+    /// @param postalCodes the postal code prefixes (`63`) or ranges (`63000..63644`) within one
+    ///   country
     record ZoneDraft(
             @NotNull @Size(max = 250) List<@NotNull String> countries,
             @NotNull @Size(max = 200) List<@NotNull @Size(max = 200) String> postalCodes) {
@@ -96,6 +104,10 @@ class ZonePreviewController {
         }
     }
 
+    /// A destination to match against draft delivery zones.
+    ///
+    /// @param country the ISO 3166-1 alpha-2 country code
+    /// @param postalCode the postal code
     record TriedPlace(
             @NotNull @Size(max = 2) String country, @Nullable @Size(max = 20) String postalCode) {
 
@@ -110,19 +122,33 @@ class ZonePreviewController {
         }
     }
 
-    /// @param zones in the order of the request
+    /// The result of a delivery zone preview.
+    ///
+    /// @param zones the result for each zone, in request order
+    /// @param place the result for the test destination, if one was given
     record ZonesPreview(List<ZonePreview> zones, @Nullable PlacePreview place) {}
 
-    /// @param conflictsWith the index of a zone that overlaps this one, where neither is narrower
+    /// The validation result for one delivery zone.
+    ///
+    /// @param postalCodes the parsed postal code patterns
+    /// @param conflictsWith the index of an overlapping zone, if neither zone is narrower than the
+    ///   other
     record ZonePreview(List<PostalCodeReading> postalCodes, @Nullable Integer conflictsWith) {}
 
-    /// `range` and `level` are absent if the entry is not understood.
+    /// A parsed postal code pattern.
+    ///
+    /// @param typed the pattern as entered
+    /// @param range the range of codes covered; absent if the pattern is invalid
+    /// @param level the pattern type: a prefix, or a UK postcode area, district or sector; absent
+    ///   if the pattern is invalid
     record PostalCodeReading(
             String typed,
             @Nullable PostalCodeRange range,
             PostalCodeFormat.@Nullable Level level) {}
 
-    /// @param valid whether a customer could give this postal code
-    /// @param zone the index of its zone; absent if an order would be refused
+    /// The delivery zone that matches a test destination.
+    ///
+    /// @param valid whether the postal code is valid in a customer's address
+    /// @param zone the index of the matching zone; absent if an order would be rejected
     record PlacePreview(boolean valid, @Nullable Integer zone) {}
 }

@@ -7,10 +7,11 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
 import java.util.Map;
 
-/// A time during which the shop takes no new orders. The HTTP API calls it a closure.
+/// A holiday closure, during which the shop accepts no new orders.
 ///
-/// @param until when the shop opens again
-/// @param message why, for customers
+/// @param from when the closure starts
+/// @param until when the shop reopens
+/// @param message the notice shown to customers
 @Schema(name = "Closure")
 public record Holiday(Instant from, Instant until, LocalizedText message) {
 

@@ -48,14 +48,14 @@ class HolidayController {
         this.clock = clock;
     }
 
-    /// Whether the shop is closed, or when it will be.
     @Operation(
-            summary = "Get the present or next holidays",
+            summary = "Retrieve the holiday closure",
             description =
                     """
-                    While `closed` is true, new orders, entries, allocation requests and grants get
-                    `SHOP_CLOSED` with `until` and `message`. A repeated request for an earlier
-                    order still gets its stored answer. Closed days move the deadlines of customers.
+                    Returns the current or next closure. While `closed` is true, new orders,
+                    entries, allocation requests and grants fail with `SHOP_CLOSED`, which includes
+                    `until` and `message`. Idempotent retries of earlier orders still return their
+                    stored response. A closure extends customers' deadlines.
                     """)
     @PermitAll
     @GetMapping
@@ -65,10 +65,13 @@ class HolidayController {
                 .orElse(new HolidayView(false, null));
     }
 
-    /// Replaces the holiday that was set before.
     @Operation(
-            summary = "Close the shop for holidays",
-            description = "Without `from`, the holidays begin now. `until` must be within a year.")
+            summary = "Schedule a holiday closure",
+            description =
+                    """
+                    Replaces any existing closure. `from` defaults to now, and `until` must be
+                    within a year.
+                    """)
     @RolesAllowed("ADMIN")
     @PutMapping
     HolidayView set(Caller caller, @Valid @RequestBody NewHoliday body) {
@@ -91,10 +94,9 @@ class HolidayController {
         return find();
     }
 
-    /// Opens the shop at once, or cancels a planned holiday.
     @Operation(
-            summary = "End the shop's holidays",
-            description = "The shop takes orders again at once.")
+            summary = "End the holiday closure",
+            description = "Reopens the shop immediately, or cancels a scheduled closure.")
     @RolesAllowed("ADMIN")
     @DeleteMapping
     @ResponseStatus(HttpStatus.NO_CONTENT)
@@ -103,17 +105,29 @@ class HolidayController {
         log.atInfo().addKeyValue("callerId", caller.id()).log("holiday removed");
     }
 
-    /// @param closure the present or the next holiday
+    /// The shop's holiday closure status.
+    ///
+    /// @param closed whether the shop is currently closed
+    /// @param closure the current or next closure, if any
     @Schema(name = "ClosureView")
     record HolidayView(boolean closed, @Nullable Holiday closure) {}
 
-    /// @param from at once if absent
+    /// A request to schedule a holiday closure.
+    ///
+    /// @param from when the closure starts; defaults to now
+    /// @param until when the shop reopens, at most a year ahead
+    /// @param message the notice shown to customers
     @Schema(name = "NewClosure")
     record NewHoliday(
             @Nullable Instant from,
             @NotNull Instant until,
             @NotNull @Valid HolidayMessage message) {}
 
+    /// A closure notice, by language.
+    ///
+    /// @param ko the Korean text
+    /// @param en the English text
+    /// @param others the text in other languages, by language code
     @Schema(name = "ClosureMessage")
     record HolidayMessage(
             @NotBlank @Size(max = 300) String ko,

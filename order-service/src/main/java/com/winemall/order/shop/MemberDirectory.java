@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 public interface MemberDirectory {
 
     /// @param byName false for the newest account first
-    /// @param limit null for all
+    /// @param limit the maximum number of results, or null for no limit
     /// @param authorization the header of the operator's own request
     Matches matching(
             @Nullable UUID group,
@@ -21,13 +21,21 @@ public interface MemberDirectory {
 
     /// Former customers are left out.
     ///
-    /// @param ids at most 100
+    /// @param ids the customer IDs, at most 100
     List<Account> accounts(List<CustomerId> ids, String authorization);
 
     /// @param total how many members match, whatever the limit
     record Matches(List<CustomerId> ids, long total) {}
 
-    /// @param consenting whether advertising may be sent
+    /// A customer account.
+    ///
+    /// @param id the customer ID
+    /// @param email the customer's email address
+    /// @param name the customer's name
+    /// @param groups the IDs of the customer's groups
+    /// @param note the internal staff note
+    /// @param unclaimed whether the customer has yet to claim an account that was created for them
+    /// @param consenting whether the customer has consented to marketing
     record Account(
             CustomerId id,
             String email,

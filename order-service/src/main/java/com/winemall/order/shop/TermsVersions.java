@@ -29,7 +29,7 @@ public class TermsVersions {
     /// Returns the version that an order stores: the one that its request names, or else the one in
     /// force. Call this outside a transaction. A known version costs no query.
     ///
-    /// @param version null if the request names none
+    /// @param version the requested terms version, or null if the request has none
     /// @throws ProblemException if the shop has no such version
     public @Nullable String resolve(@Nullable String version) {
         if (version == null) {

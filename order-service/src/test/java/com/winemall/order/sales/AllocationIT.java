@@ -723,7 +723,7 @@ class AllocationIT {
         jdbc.sql(change).params(2, kim.id().value()).update();
 
         assertThat(promisedTooMuch).singleElement().asString().contains("promised or sold more");
-        assertThat(tookTooMuch).singleElement().asString().contains("than the share");
+        assertThat(tookTooMuch).singleElement().asString().contains("than their allocation");
     }
 
     @Test

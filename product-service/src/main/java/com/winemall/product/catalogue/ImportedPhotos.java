@@ -4,17 +4,23 @@ import com.winemall.contracts.ProductId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// How far the photos of an import have come. Each address counts in one of the numbers.
+/// The progress of an import's photo downloads. Each URL is counted once.
 ///
-/// @param waiting photos that are still to be downloaded, or are tried again
-/// @param skipped photos of wines that have one which staff have uploaded
-/// @param failures the first 1,000 of those that have `failed`
+/// @param waiting the number of photos awaiting download or retry
+/// @param stored the number of photos saved
+/// @param skipped the number of photos skipped because staff have uploaded one for the product
+/// @param failed the number of failed downloads
+/// @param failures the first 1,000 failed downloads
 public record ImportedPhotos(
         int waiting, int stored, int skipped, int failed, List<FailedPhoto> failures) {
 
-    /// @param title of the wine
-    /// @param address as the file has it
-    /// @param httpStatus present for `REFUSED`
+    /// A photo that could not be imported.
+    ///
+    /// @param productId the product ID
+    /// @param title the product title
+    /// @param address the photo URL from the file
+    /// @param reason why the download failed
+    /// @param httpStatus the host's HTTP status; present for `REFUSED`
     public record FailedPhoto(
             ProductId productId,
             String title,

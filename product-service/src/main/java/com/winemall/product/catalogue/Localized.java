@@ -11,7 +11,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/// A product's country, region, grapes, foods and critics as the [TermList]s name them.
+/// The translations of a product's country, region, grapes, food pairings and critics.
+///
+/// @param en the names in English
+/// @param ko the names in Korean
+/// @param further the names in additional languages, by language code
 public record Localized(Names en, Names ko, @JsonIgnore Map<String, Names> further) {
 
     public static Localized of(TermLists lists, Wine wine) {
@@ -47,7 +51,13 @@ public record Localized(Names en, Names ko, @JsonIgnore Map<String, Names> furth
         return terms.stream().map(term -> term.name().in(language)).toList();
     }
 
-    /// @param critics one for each of the product's scores, in their order
+    /// A product's terms in one language.
+    ///
+    /// @param country the country name
+    /// @param region the region name
+    /// @param grapes the grape varieties
+    /// @param pairings the food pairings
+    /// @param critics the critic of each score, in the order of `scores`
     public record Names(
             String country,
             String region,

@@ -10,8 +10,13 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// All that the merchant enters about a product. Requests and files have its fields side by side,
-/// and [ProductFields] reads them.
+/// All product fields that the merchant enters. Requests and files flatten them, and
+/// [ProductFields] parses them.
+///
+/// @param wine the public fields
+/// @param translations the translated texts
+/// @param policy the replenishment policy
+/// @param availability the initial stock and sale status
 public record NewProduct(
         @JsonUnwrapped Wine wine,
         @JsonIgnore Translations translations,
@@ -31,8 +36,9 @@ public record NewProduct(
         return translations.fields();
     }
 
-    /// @param initialStock units on hand; it is 0 and has no effect once the product exists
-    /// @param forSale false to take no orders although the wine is published; if absent, true
+    /// @param initialStock the initial number of units on hand; has no effect once the product
+    ///   exists
+    /// @param forSale whether the product accepts orders while published; defaults to true
     public record Availability(
             @NotNull @Min(0) @Max(STOCK_MAX) Integer initialStock, Boolean forSale) {
 

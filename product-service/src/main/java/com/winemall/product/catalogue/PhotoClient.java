@@ -39,7 +39,7 @@ class PhotoClient implements AutoCloseable {
         this.http = new GuardedClient("photo", settings.privateNetworks(), CALLS_MAX);
     }
 
-    /// @param timeout for the whole download, with its redirects
+    /// @param timeout the timeout for the whole download, with its redirects
     Result download(String address, Duration timeout) {
         var url = PhotoAddresses.parse(address);
         if (url.isEmpty()) {
@@ -89,7 +89,7 @@ class PhotoClient implements AutoCloseable {
 
     record Downloaded(Photo photo) implements Result {}
 
-    /// @param httpStatus present for `REFUSED`
+    /// @param httpStatus the response status; present for `REFUSED`
     record Failed(PhotoFailure reason, @Nullable Integer httpStatus) implements Result {
 
         Failed(PhotoFailure reason) {

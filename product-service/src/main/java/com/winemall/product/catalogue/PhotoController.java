@@ -49,13 +49,14 @@ class PhotoController {
         this.transaction = transaction;
     }
 
+    /// @param id the product ID
     @Operation(
-            summary = "Upload or replace the first photo of a wine",
+            summary = "Set a product's main photo",
             description =
                     """
-                    The body is a JPEG or PNG file of at most 4 million pixels. It is published
-                    without its metadata at the address in the wine's `photo`. Each new photo gets a
-                    new address.
+                    Send a JPEG or PNG file of up to 4 megapixels as the body. It is stripped of
+                    metadata and published at the URL in the product's `photo`. Each new photo has a
+                    new URL.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes({"404 PRODUCT_NOT_FOUND", "422 UNREADABLE_PHOTO"})
@@ -74,9 +75,10 @@ class PhotoController {
                                 .toList());
     }
 
+    /// @param id the product ID
     @Operation(
-            summary = "Remove the first photo of a wine",
-            description = "The second of the wine's `photos` takes its place.")
+            summary = "Delete a product's main photo",
+            description = "The next entry in `photos` becomes the main photo.")
     @RolesAllowed("ADMIN")
     @DeleteMapping("/photo")
     @ResponseStatus(HttpStatus.NO_CONTENT)
@@ -90,13 +92,14 @@ class PhotoController {
     }
 
     /// A photo that the wine has already is not added again, so the request can be repeated.
+    ///
+    /// @param id the product ID
     @Operation(
-            summary = "Add a photo to those of a wine",
+            summary = "Add a product photo",
             description =
                     """
-                    The body is a JPEG or PNG file of at most 4 million pixels. It is added at the
-                    end of the wine's `photos`, unless the wine has it already. A wine can have 8
-                    photos.
+                    Send a JPEG or PNG file of up to 4 megapixels as the body. It is appended to
+                    `photos` unless it is a duplicate. A product can have up to 8 photos.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes({"404 PRODUCT_NOT_FOUND", "409 TOO_MANY_PHOTOS", "422 UNREADABLE_PHOTO"})
@@ -120,8 +123,10 @@ class PhotoController {
                 });
     }
 
+    /// @param id the product ID
+    /// @param hash the photo's hash, from its URL in `photos`
     @Operation(
-            summary = "Make a photo the first one of its wine",
+            summary = "Make a photo the main photo",
             description = "The photo moves to the front of `photos`.")
     @RolesAllowed("ADMIN")
     @ProblemCodes({"404 NOT_FOUND", "404 PRODUCT_NOT_FOUND"})
@@ -140,7 +145,9 @@ class PhotoController {
                 });
     }
 
-    @Operation(summary = "Remove a photo of a wine", description = "The call can be repeated.")
+    /// @param id the product ID
+    /// @param hash the photo's hash, from its URL in `photos`
+    @Operation(summary = "Delete a product photo", description = "This endpoint is idempotent.")
     @RolesAllowed("ADMIN")
     @ProblemCodes("404 PRODUCT_NOT_FOUND")
     @DeleteMapping("/photo/{hash}")
@@ -154,13 +161,14 @@ class PhotoController {
                 });
     }
 
-    /// @param hash of the photo, as in the product's `photos`
+    /// @param id the product ID
+    /// @param hash the photo's hash, from its URL in `photos`
     @Operation(
-            summary = "Get a photo of a wine",
+            summary = "Download a product photo",
             description =
                     """
-                    A wine's `photo` and `photos` have these addresses. Each new photo gets a new
-                    address, so the answer can be cached.
+                    Serves the URLs in a product's `photo` and `photos`. Each new photo has a new
+                    URL, so responses can be cached.
                     """)
     @PermitAll
     @ProblemCodes("404 NOT_FOUND")
@@ -177,7 +185,7 @@ class PhotoController {
                 .orElseThrow(PhotoController::noSuchPhoto);
     }
 
-    /// @param change gets the photos by their hashes, and returns those that the wine is to have
+    /// @param change a function from the current photos, by hash, to the new list
     private void change(UUID id, Function<SequencedMap<String, Photo>, List<Photo>> change) {
         var productId = new ProductId(id);
         transaction.executeWithoutResult(_ ->

@@ -52,8 +52,8 @@ public class PhotoDownloads implements RetentionPolicyProvider {
     /// Notes the photos that an import names. Those that were not stored for an earlier import are
     /// tried again, and those that are stored or waiting stay as they are.
     ///
-    /// @param importId null if that import is no longer kept
-    /// @param addresses of each wine, in their order and without repetitions
+    /// @param importId the import ID, or null if that import is no longer kept
+    /// @param addresses the each product's distinct photo URLs, in order
     public void add(@Nullable UUID importId, Map<ProductId, List<String>> addresses) {
         List<Named> named = new ArrayList<>();
         addresses.forEach((wine, all) -> {
@@ -251,7 +251,7 @@ public class PhotoDownloads implements RetentionPolicyProvider {
                 .single();
     }
 
-    /// @param added null if the wine had the photo already
+    /// @param added the new photo, or null if the wine had the photo already
     void complete(Leased download, @Nullable Photo added) {
         update("state = 'STORED', hash = encode(sha256(:content::bytea), 'hex')", download)
                 .param("content", added == null ? null : added.content())
@@ -306,7 +306,7 @@ public class PhotoDownloads implements RetentionPolicyProvider {
         return new ProductId(row.getObject("product_id", UUID.class));
     }
 
-    /// @param attempt from 1
+    /// @param attempt the attempt number, starting at 1
     record Leased(long id, ProductId productId, String address, int attempt) {}
 
     private record Named(ProductId wine, String address, boolean isSurplus) {}

@@ -6,6 +6,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /// Where the operator allows photos to be downloaded from.
 ///
-/// @param privateNetworks ranges such as `10.1.0.0/16` that may be called besides public addresses
+/// @param privateNetworks the private CIDR ranges, such as `10.1.0.0/16`, that are exempt from SSRF
+///   protection
 @ConfigurationProperties("winemall.photos")
 record PhotoSettings(@DefaultValue List<String> privateNetworks) {}

@@ -11,18 +11,21 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// A product in the shop. Every product has the same fields; one without a value is `null`.
+/// A catalogue product. Fields without a value are `null` rather than absent.
 ///
-/// @param titles name the wine wherever it is shown: producer, name, vintage, and the size unless
-///   it is one bottle of 750 ml
-/// @param priceBefore if the price was cut recently, the lowest price in the weeks before the cut;
-///   see [ProductQueries.PriceSettings]
-/// @param available units that a new order can have now
-/// @param forSale see [NewProduct#takesOrders]
-/// @param advertised false while its advertisement is suspended
-/// @param waiting backorders of the product
-/// @param photo the address of the merchant's first photo
-/// @param photos the addresses of all photos, beginning with `photo`
+/// @param id the product ID
+/// @param titles the display title in each language
+/// @param wine the public fields
+/// @param translations the translated texts
+/// @param priceBefore the lowest price in the weeks before a recent price cut, in minor units of
+///   the shop's currency
+/// @param available the number of units that can be ordered now
+/// @param forSale whether the product is published and accepts catalogue orders
+/// @param advertised whether the product is being advertised; false while advertising is suspended
+/// @param waiting the number of backorders
+/// @param photo the URL of the main photo
+/// @param photos the URLs of all photos, starting with `photo`
+/// @param localized the translated country, region, grapes, food pairings and critics
 @JsonInclude(JsonInclude.Include.ALWAYS)
 public record Product(
         ProductId id,
@@ -38,6 +41,7 @@ public record Product(
         List<String> photos,
         Localized localized) {
 
+    /// The display title: producer, name, vintage, and the size unless it is one 750 ml bottle.
     @JsonProperty(required = true)
     String title() {
         return titles.en();

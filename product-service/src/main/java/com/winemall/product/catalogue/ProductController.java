@@ -103,35 +103,34 @@ class ProductController {
         this.changedFields = fields.strict();
     }
 
+    /// @param id the product ID
     @Operation(
-            summary = "Get a wine",
+            summary = "Retrieve a product",
             description =
                     """
-                    A draft is not found, unless staff ask, or it is or was in a sale event, or is
-                    in an open or paid order. A wine that is not published is left out of lists,
-                    choices, suggestions and countries, and is treated like one that is off sale: it
-                    has `forSale: false` and `available: 0`. The `forSale` that was last sent
-                    applies again when it is published.
+                    A draft is visible only to staff, unless it is or was in a sale event, or is in
+                    an open or paid order. An unpublished product is excluded from lists, facets,
+                    suggestions and countries, and has `forSale: false` and `available: 0`.
+                    Publishing it restores the last `forSale` value.
 
                     - `price` and the stock refer to a pack of `packSize` bottles, each of
                       `bottleMl` millilitres.
                     - While a wine has backorders, `available` counts only the bottles that were
-                      free when the first of them was placed. Bottles that become free later go to
-                      the backorders.
+                      unreserved when the first of them was placed. Bottles released later go to the
+                      backorders.
                     - For 20 days after a price cut, `priceBefore` is the lowest price of the 20
                       days before the cut. It is null unless at least one of the prices in those 20
                       days applied for a whole day while the wine was on sale.
-                    - `title` names a wine wherever the shop shows it: producer, name, vintage, and
-                      the size unless that is one bottle of 750 ml. Words that producer and name
-                      share are not repeated. `titleKo` is the same for Korean readers. Both follow
-                      from the other fields, and cannot be set.
+                    - `title` is the display title: producer, name, vintage, and the size unless
+                      that is one bottle of 750 ml. Words that producer and name share are not
+                      repeated. `titleKo` is the Korean title. Both are derived and read-only.
                     - `country`, `region` and `grapes` are returned as they were entered.
-                      `localized.en` and `localized.ko` have their translations, the translated
-                      `pairings`, and in `critics` the name of each score's critic. A name that is
-                      not among the terms is not translated.
-                    - A shop with a further language has the same fields for it, such as `nameJa`,
-                      `titleJa`, `localized.ja`, and `ja` in terms and choices. The lines of its
-                      orders have `nameJa`, too, if the wine is translated.
+                      `localized.en` and `localized.ko` contain their translations, the translated
+                      `pairings`, and in `critics` the name of each score's critic. Names outside
+                      the vocabulary are not translated.
+                    - Each additional shop language adds equivalent fields, such as `nameJa`,
+                      `titleJa`, `localized.ja`, and `ja` in terms and facets. Order lines also
+                      include `nameJa` if the wine is translated.
 
                     `POST /api/products` describes the other fields.
                     """)
@@ -151,11 +150,11 @@ class ProductController {
     }
 
     @Operation(
-            summary = "Count the free units of wines, also of those that are not for sale",
+            summary = "List unreserved stock",
             description =
                     """
-                    For up to 100 wines, the answer has the units that a new order could have if the
-                    wine were for sale. Unknown ids are left out.
+                    Returns the units that could be ordered for up to 100 products, whether or not
+                    they are for sale. Unknown IDs are ignored.
                     """)
     @RolesAllowed("CELLAR")
     @GetMapping("/stock/unclaimed")
@@ -164,27 +163,26 @@ class ProductController {
     }
 
     @Operation(
-            summary = "Add a wine",
+            summary = "Create a product",
             description =
                     """
-                    With `forSale: false`, the wine takes no orders yet. By default `status` is
-                    `PUBLISHED`, and `featured` is false.
+                    With `forSale: false`, the product does not accept orders. By default `status`
+                    is `PUBLISHED`, and `featured` is false.
 
                     - `price` and the stock refer to a pack of `packSize` bottles (1 by default),
                       each of `bottleMl` millilitres (750 by default). `nonVintage` marks a blend of
                       several years.
-                    - `sku` is the merchant's own number, and must be unique. `lwin` has 7, 11, 16
-                      or 18 digits, which must agree with the wine's other fields. `barcode` has 8,
-                      12, 13 or 14 digits with a right check digit, and several wines may have the
-                      same one.
-                    - `abv`, `region` and `grapes` are optional. A wine without them has `null`,
-                      `""` and `[]`.
-                    - `country`, `region` (with commas between its parts), `grapes` and up to 20
-                      foods in `pairings` can be entered in either language. `nameKo`, `producerKo`,
+                    - `sku` must be unique. `lwin` has 7, 11, 16 or 18 digits, which must match the
+                      wine's other fields. `barcode` has 8, 12, 13 or 14 digits with a valid check
+                      digit, and need not be unique.
+                    - `abv`, `region` and `grapes` are optional, and default to `null`, `""` and
+                      `[]`.
+                    - `country`, `region` (comma-separated), `grapes` and up to 20 foods in
+                      `pairings` can be entered in either language. `nameKo`, `producerKo`,
                       `descriptionKo` and the other fields that end in `Ko` are optional Korean
                       texts.
-                    - `tastingNote` says how the wine looks, smells and tastes. `scores` has up to
-                      10 scores, whose `outOf` is 100 by default.
+                    - `tastingNote` describes appearance, aroma and taste. `scores` has up to 10
+                      scores, whose `outOf` is 100 by default.
                     - `allergens` and `ingredients` are optional texts. `energyKj`, `energyKcal`,
                       `carbohydrate` and `sugars` are per 100 ml, the last two in grams.
                     """)
@@ -211,23 +209,22 @@ class ProductController {
         return ResponseEntity.created(URI.create("/api/products/" + id)).body(found(id));
     }
 
+    /// @param id the product ID
     @Operation(
-            summary = "Change a wine",
+            summary = "Update a product",
             description =
                     """
-                    Fields that are left out keep their values, and a list is replaced as a whole.
-                    `null`, `""` and `[]` remove `abv`, `region` and `grapes`, and
-                    `priceBefore: null` ends the display of a price cut. A new barcode needs a right
-                    check digit.
+                    Omitted fields are unchanged, and lists are replaced in full. Clear `abv`,
+                    `region` and `grapes` with `null`, `""` and `[]`. `priceBefore: null` stops
+                    showing a price cut. A new barcode must have a valid check digit.
 
-                    With `forSale: false`, new orders are refused at once, except those of sale
-                    events. Existing orders continue, and `openOrders` has the ids of those that are
-                    unpaid, backordered or not yet sent.
+                    `forSale: false` rejects new orders immediately, except through sale events.
+                    Existing orders continue; `openOrders` lists those that are unpaid, backordered
+                    or unshipped.
 
-                    While the wine is in a sale event or in an order, even one that was sent, a
-                    change of its vintage, `bottleMl` or `packSize` gets
-                    `PRODUCT_OFFERED_OR_ORDERED` with those `fields`. A missing year can always be
-                    entered.
+                    If the product is in a sale event or an order, even a shipped one, changing
+                    `vintage`, `bottleMl` or `packSize` returns `PRODUCT_OFFERED_OR_ORDERED` with
+                    the affected `fields`. A missing vintage can always be added.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes({"404 PRODUCT_NOT_FOUND", "409 PRODUCT_OFFERED_OR_ORDERED"})
@@ -247,12 +244,12 @@ class ProductController {
     }
 
     @Operation(
-            summary = "Make the same change to many wines",
+            summary = "Update products in bulk",
             description =
                     """
-                    `change` is a body of `PATCH /api/products/{id}`, and applies to at most 200
-                    wines. If one of them is unknown or cannot be changed, no wine changes. Searches
-                    with `q` use changed texts after some seconds.
+                    Applies `change`, a `PATCH /api/products/{id}` body, to up to 200 products. The
+                    update is atomic: if any product is unknown or cannot be updated, none is. Text
+                    search reflects the changes after a few seconds.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes({"404 PRODUCT_NOT_FOUND", "409 PRODUCT_OFFERED_OR_ORDERED"})
@@ -298,13 +295,14 @@ class ProductController {
         }
     }
 
+    /// @param id the product ID
     @Operation(
-            summary = "Delete a wine that was never ordered",
+            summary = "Delete a product",
             description =
                     """
-                    The wine is deleted with its stock and ledger. It must not be in a sale event,
-                    and `PRODUCT_AT_FACTORY` means that it was requested from the supplier or
-                    delivered by it.
+                    Deletes the product with its stock and ledger. It must never have been ordered
+                    and must not be in a sale event. Returns `PRODUCT_AT_FACTORY` if it was
+                    requested from or delivered by the supplier.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes({
@@ -341,15 +339,22 @@ class ProductController {
         return queries.find(id, clock.instant()).orElseThrow(() -> ProductProblem.notFound(id));
     }
 
+    /// @param ids the product IDs, at most 100
     record CountedWines(@NotNull @Size(max = 100) List<@NotNull UUID> ids) {}
 
-    /// @param change the fields of a [ProductChange]
+    /// A bulk product update.
+    ///
+    /// @param ids the product IDs
+    /// @param change the fields to update on every product
     record ProductsChange(
             @NotNull @Size(min = 1, max = CHANGED_TOGETHER_MAX) List<@NotNull UUID> ids,
             @NotNull Map<String, @Nullable Object> change) {}
 
-    /// @param openOrders only for a product that was taken off sale: its orders that are unpaid,
-    ///   backordered, or paid and not sent yet, at most the oldest thousand. They are not cancelled
+    /// An updated product.
+    ///
+    /// @param product the product after the update
+    /// @param openOrders the IDs of the oldest 1,000 unpaid, backordered or unshipped orders;
+    ///   present only if the product was taken off sale. These orders are not cancelled
     @JsonInclude(JsonInclude.Include.NON_NULL)
     record ChangedProduct(@JsonUnwrapped Product product, @Nullable List<OrderId> openOrders) {}
 }

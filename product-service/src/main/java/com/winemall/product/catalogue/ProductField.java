@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A field of requests and a column of files, as a record of [NewProduct] declares it.
 ///
-/// @param name that of the declaration, or of one of its [Translations]
+/// @param name the name of the declaration or of one of its [Translations]
 public record ProductField(String name, RecordComponent declaration) {
 
     public static final List<ProductField> ALL =

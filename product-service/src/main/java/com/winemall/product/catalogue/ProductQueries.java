@@ -188,7 +188,10 @@ public class ProductQueries {
                 Localized.of(lists, wine));
     }
 
-    /// @param units that a new order could have if the product were for sale
+    /// A product's unreserved stock.
+    ///
+    /// @param productId the product ID
+    /// @param units the number of units that could be ordered if the product were for sale
     record UnclaimedUnits(ProductId productId, int units) {}
 
     /// @param comparedWith the period before a price cut whose lowest price is shown as the former

@@ -11,16 +11,17 @@ import io.swagger.v3.oas.models.media.Schema;
 import jakarta.validation.constraints.NotBlank;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import org.springdoc.core.customizers.OpenApiCustomizer;
 import org.springframework.stereotype.Component;
 
 /// Describes each [ProductField] in the OpenAPI document. springdoc gives a record one schema, but
 /// a field of a wine is required, nullable and constrained differently in a new product, a change
-/// and an answer.
+/// and a response.
 ///
-/// The translations into further languages are optional in answers, because an installation may
-/// have other languages.
+/// The translations into additional languages are optional in responses, because an installation
+/// may have other languages.
 @Component
 public class ProductSchemas implements OpenApiCustomizer {
 
@@ -31,12 +32,16 @@ public class ProductSchemas implements OpenApiCustomizer {
     @Override
     public void customise(OpenAPI document) {
         var declared = schema(document, "NewProduct");
-        Schema<?> added = new JsonSchema().typesItem("object");
-        Schema<?> change = new JsonSchema().typesItem("object");
+        Schema<?> added =
+                new JsonSchema().typesItem("object").description("A request to create a product.");
+        Schema<?> change =
+                new JsonSchema()
+                        .typesItem("object")
+                        .description(
+                                "A JSON Merge Patch (RFC 7396) of a product. Omitted fields are unchanged.");
         var answers = List.of(schema(document, "Product"), schema(document, "ChangedProduct"));
         for (var field : ProductField.ALL) {
-            Schema<?> value =
-                    requireNonNull(declared.getProperties().get(field.declaration().getName()));
+            Schema<?> value = declaredSchema(declared, field);
             add(
                     added,
                     field.name(),
@@ -57,14 +62,45 @@ public class ProductSchemas implements OpenApiCustomizer {
         add(
                 change,
                 ProductChange.PRICE_BEFORE,
-                new JsonSchema().typesItem("integer").typesItem("null").format("int64"),
+                new JsonSchema()
+                        .typesItem("integer")
+                        .typesItem("null")
+                        .format("int64")
+                        .description("Accepts only `null`, which stops showing a price cut."),
                 false);
         for (var language : Translations.LANGUAGES) {
-            var title = new JsonSchema().typesItem("string");
+            var title =
+                    new JsonSchema()
+                            .typesItem("string")
+                            .description(translationOf("title", language));
             answers.forEach(it -> add(it, language.field("title"), title, !language.isFurther()));
         }
         document.schema("NewProduct", added).schema(CHANGE, change);
-        schema(document, "ProductsChange").addProperty("change", new JsonSchema().$ref(CHANGE));
+        schema(document, "ProductsChange")
+                .addProperty(
+                        "change",
+                        new JsonSchema()
+                                .$ref(CHANGE)
+                                .description("The fields to update on every product."));
+    }
+
+    /// A translation shares the schema of its field, but has its own description.
+    private static Schema<?> declaredSchema(Schema<?> product, ProductField field) {
+        var name = field.declaration().getName();
+        Schema<?> value = requireNonNull(product.getProperties().get(name));
+        for (var language : Translations.LANGUAGES) {
+            if (field.name().equals(language.field(name))) {
+                Schema<?> copy = AnnotationsUtils.clone(value, true);
+                copy.setTypes(value.getTypes());
+                return copy.description(translationOf(name, language));
+            }
+        }
+        return value;
+    }
+
+    private static String translationOf(String field, Language language) {
+        return "The `%s` in %s."
+                .formatted(field, language.locale().getDisplayLanguage(Locale.ENGLISH));
     }
 
     private static boolean isInFurtherLanguage(ProductField field) {
@@ -105,6 +141,7 @@ public class ProductSchemas implements OpenApiCustomizer {
         }
         var plain = new Schema<T>(SpecVersion.V31);
         plain.setTypes(types(value, isNullable));
+        plain.setDescription(value.getDescription());
         plain.setEnum(value.getEnum());
         plain.setFormat(plain.getTypes().contains("string") ? null : value.getFormat());
         return value.getItems() == null

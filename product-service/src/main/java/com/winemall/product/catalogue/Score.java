@@ -16,8 +16,9 @@ import org.jspecify.annotations.Nullable;
 
 /// A critic's rating of a wine.
 ///
-/// @param critic a person or a publication
-/// @param outOf the top of the critic's scale, such as 20 or 5; if absent, 100
+/// @param critic the name of the critic or publication
+/// @param points the points awarded
+/// @param outOf the maximum of the critic's scale, such as 20 or 5; defaults to 100
 public record Score(
         @NotBlank @Size(max = 60) @Pattern(regexp = "[^;]*", message = "must not have a semicolon")
                 String critic,

@@ -19,11 +19,10 @@ class SkuLookupController implements SkuApi {
     }
 
     @Operation(
-            summary = "Look up the merchant's own numbers of wines",
+            summary = "Look up SKUs",
             description =
                     """
-                    The answer has those of the requested wines that have an SKU. A request can name
-                    at most 1,000 wines.
+                    Returns the SKUs of up to 1,000 products, omitting products without one.
                     """)
     @RolesAllowed({"CELLAR", "SUPPORT", "ACCOUNTING"})
     @Override

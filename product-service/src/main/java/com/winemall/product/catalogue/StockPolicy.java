@@ -8,11 +8,15 @@ import jakarta.validation.constraints.Size;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// What the shop does when a wine runs out. Its fields are declared like those of [Wine], but
-/// answers leave them out. A unit is what is sold: a bottle or a pack.
+/// A product's replenishment policy. Its fields are declared like those of [Wine], but are omitted
+/// from responses. A unit is a bottle or a pack.
 ///
-/// @param reorderPoint at this many available units, or fewer, more are ordered
-/// @param reorderQuantity units ordered at a time; if absent, none are
+/// @param reorderPoint the number of available units at or below which the product is reordered
+/// @param reorderQuantity the number of units per supplier order; without it, the product is not
+///   reordered
+/// @param advertised whether the product is being advertised
+/// @param adManagerEmail the email address notified when advertising should be suspended or resumed
+/// @param stockManagerEmail the email address notified when replenishment fails
 @Embeddable
 public record StockPolicy(
         @Nullable @Min(0) @Max(NewProduct.STOCK_MAX) Integer reorderPoint,

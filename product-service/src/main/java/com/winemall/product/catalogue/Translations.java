@@ -32,7 +32,7 @@ public record Translations(Map<String, Map<String, String>> byLanguage) {
                 : List.of(field);
     }
 
-    /// @param texts by names such as `nameKo`
+    /// @param texts the texts, keyed by names such as `nameKo`
     static Translations ofFields(Map<String, String> texts) {
         Map<String, Map<String, String>> byLanguage = new TreeMap<>();
         for (var language : LANGUAGES) {

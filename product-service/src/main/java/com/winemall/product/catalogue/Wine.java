@@ -35,21 +35,34 @@ import org.jspecify.annotations.Nullable;
 /// A field is required if it is `@NotNull` or `@NotBlank`, and a change can remove it if it is
 /// `@Nullable`. The others have a default.
 ///
-/// @param region empty if it is not known
-/// @param grapes a list of names, or one name; empty if they are not known
-/// @param nonVintage true for a blend of several years; see [Bottling]
-/// @param packSize bottles that are sold together
-/// @param sku the merchant's own number; no two wines have the same
-/// @param barcode the number under the bars on the bottle or the case; vintages may share it
-/// @param abv alcohol by volume, in percent
-/// @param price of what is sold: a bottle or a pack
-/// @param status if absent, the wine is published
-/// @param featured whether the first page shows the wine before the others
-/// @param tastingNote how the wine looks, smells and tastes
-/// @param pairings foods that go well with it
-/// @param allergens as on the label, such as "Contains sulphites"
-/// @param energyKj in 100 ml, like `energyKcal`
-/// @param carbohydrate grams in 100 ml, like `sugars`
+/// @param name the wine name
+/// @param producer the producer name
+/// @param type the wine type
+/// @param country the country of origin
+/// @param region the region, with its parts separated by commas; empty if unknown
+/// @param grapes the grape varieties; empty if unknown. Requests may send a single name instead of
+///   a list
+/// @param vintage the vintage year
+/// @param nonVintage whether the wine is a blend of several years
+/// @param bottleMl the bottle size, in millilitres; 750 for a new product by default
+/// @param packSize the number of bottles sold as one unit; 1 for a new product by default
+/// @param lwin the Liv-ex Wine Identification Number (LWIN), with 7, 11, 16 or 18 digits
+/// @param sku the merchant's unique stock keeping unit (SKU)
+/// @param barcode the barcode (GTIN) of the bottle or case; vintages may share one
+/// @param abv the alcohol by volume, in percent
+/// @param price the price of one bottle or pack, in minor units of the shop's currency
+/// @param status the publication status; `PUBLISHED` for a new product by default
+/// @param featured whether the product is listed first on the home page
+/// @param description the product description
+/// @param tastingNote the tasting note
+/// @param pairings the food pairings
+/// @param allergens the allergen statement from the label
+/// @param ingredients the ingredient list
+/// @param energyKj the energy per 100 ml, in kilojoules
+/// @param energyKcal the energy per 100 ml, in kilocalories
+/// @param carbohydrate the carbohydrate per 100 ml, in grams
+/// @param sugars the sugars per 100 ml, in grams
+/// @param scores the critic scores
 @Embeddable
 @JsonInclude(JsonInclude.Include.ALWAYS)
 public record Wine(

@@ -5,11 +5,13 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// How the values of one field of a list of wines are read (ADR 84).
+/// How one field of a product import is parsed.
 ///
-/// @param title of the field's column; empty if it has none
-/// @param lowest of the results, as the shop's own file has it; absent for words
-/// @param questions the open ones first, then those that concern the most rows
+/// @param field the field name
+/// @param title the column header; empty if there is none
+/// @param lowest the lowest parsed value, in the export format; absent for text fields
+/// @param highest the highest parsed value, in the export format; absent for text fields
+/// @param questions the questions about ambiguous values: unanswered first, then by affected rows
 record ColumnReading(
         String field,
         String title,
@@ -17,8 +19,14 @@ record ColumnReading(
         @Nullable String highest,
         List<ReadingQuestion> questions) {
 
-    /// @param rows how many rows depend on the answer
-    /// @param answer absent while the question is open
+    /// A question about ambiguous values in an import.
+    ///
+    /// @param id the question ID, for the `answers` parameter
+    /// @param kind the question type
+    /// @param word the word in question, if any
+    /// @param rows the number of affected rows
+    /// @param answer the selected option; absent if unanswered
+    /// @param options the possible answers
     record ReadingQuestion(
             String id,
             Question.Kind kind,
@@ -27,7 +35,11 @@ record ColumnReading(
             @Nullable String answer,
             List<ReadingOption> options) {}
 
-    /// @param lowest of the results that this answer would give
+    /// A possible answer to an import question.
+    ///
+    /// @param value the value for the `answers` parameter
+    /// @param lowest the lowest parsed value with this option
+    /// @param highest the highest parsed value with this option
     record ReadingOption(String value, @Nullable String lowest, @Nullable String highest) {
 
         static ReadingOption of(Object value) {

@@ -98,9 +98,10 @@ class CompleteDraftsHandler {
         return stored.created().size();
     }
 
-    /// @param created the drafts that are wines now
-    /// @param incomplete those that still lack something
-    /// @param duplicates those that stay as they were, because the shop has the wine that they
-    ///   would become
+    /// The result of completing import drafts.
+    ///
+    /// @param created the number of drafts that became products
+    /// @param incomplete the number of drafts that still have missing fields
+    /// @param duplicates the number of drafts left unchanged because the product already exists
     record CompletedDrafts(int created, int incomplete, int duplicates) {}
 }

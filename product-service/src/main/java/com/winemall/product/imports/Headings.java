@@ -62,7 +62,8 @@ final class Headings {
 
     /// Returns false if the row is to be read as a wine.
     ///
-    /// @param leftOut gets a row that may be a wine or a heading, and a row below a skipped heading
+    /// @param leftOut a callback for rows that could be a wine or a heading, and rows below a
+    ///   skipped heading
     boolean take(MappedFile.Row row, Consumer<SheetRow> leftOut) {
         var cells = row.cells();
         // A heading may repeat the titles of the other columns.

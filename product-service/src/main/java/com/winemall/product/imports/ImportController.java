@@ -64,11 +64,11 @@ class ImportController {
     }
 
     @Operation(
-            summary = "Show the columns of a list of wines",
+            summary = "Preview a product file's columns",
             description =
                     """
-                    The call changes nothing, and answers how the file would be read. It lists all
-                    fields that a list of wines can have.
+                    Returns the detected column mapping and all importable fields, without importing
+                    anything.
                     """)
     @RolesAllowed("ADMIN")
     @PostMapping(path = "/columns", consumes = FILE)
@@ -76,35 +76,38 @@ class ImportController {
         return choices.preview(WineListLayout.LAYOUT, WineLists.sheet(file), choice);
     }
 
+    /// @param answers the answers to import questions, as `id:value,id:value`
+    /// @param guided whether to keep rows with missing fields as drafts and ask additional
+    ///   questions
     @Operation(
-            summary = "Show what the import of a list of wines would do",
+            summary = "Preview a product import",
             description =
                     """
-                    The call changes nothing. `withoutSize` counts the new wines for which 750 ml is
+                    Performs a dry run. `withoutSize` counts the new wines for which 750 ml is
                     assumed. `examples` has the first 100 new wines and the first 1,000 changed
                     ones.
 
-                    The body is a file. Its fields are the columns of the shop's own file, with
-                    `shopId` for `id`, and some that only complete another field, such as
+                    The body is a file. Its fields are the columns of the product export, with
+                    `shopId` for `id`, and some that only supplement another field, such as
                     `subregion`. It needs a column for `name`, `shopId`, `sku`, `barcode` or `lwin`.
-                    Without `columns`, they are recognised by their titles. Each attribute of a
+                    Without `columns`, columns are detected by their headers. Each attribute of a
                     WooCommerce export gets a column after the file's last, and a field such as
-                    `price1500` gives a wine of that size. `docs/merchant/wines.md` says how
-                    values are read, and how a row is matched to a wine.
+                    `price1500` gives a wine of that size. `docs/merchant/wines.md` explains how
+                    values are parsed, and how a row is matched to a wine.
 
                     The parameters `producer`, `type`, `country`, `bottleMl`, `price` (in minor
-                    units), `initialStock` and `forSale` give a value to the new wines whose row has
-                    none. `priceFactor` multiplies the file's prices. Unknown parameters are
-                    refused. Prices in a file are in major units: `22.99`. They are in minor units
-                    if their column has exactly the title `price` and the file has the shop's ids or
-                    the column `nonVintage`, as the shop's own file does.
+                    units), `initialStock` and `forSale` set defaults for new products.
+                    `priceFactor` multiplies the file's prices. Unknown parameters are rejected.
+                    Prices in a file are in major units: `22.99`. They are in minor units if their
+                    column header is exactly `price` and the file has the shop's IDs or the column
+                    `nonVintage`, as the export does.
 
-                    Each column has one of the `readings`, with numbers as the shop's own file has
-                    them. A question without `answer` is open, and its `rows` are left out. A field
-                    lists at most 150 questions, the open ones first. The parameter
+                    Each column has an entry in `readings`, with numbers in the export format. A
+                    question without `answer` is open, and its `rows` are skipped. A field lists at
+                    most 150 questions, the open ones first. The parameter
                     `answers=id:value,id:value` answers questions or changes their answers, and a
-                    job remembers them for files with the same titles. An answer that is not among
-                    the `options` gets 400. These are the kinds of question:
+                    job remembers them for files with the same headers. An answer that is not among
+                    the `options` returns 400. The question types are:
 
                     - `DECIMAL_MARK`: `POINT` or `COMMA`.
                     - `UNIT`: `ML`, `CL` or `L` for sizes, `MAJOR` or `MINOR` for prices, and
@@ -112,22 +115,23 @@ class ImportController {
                     - `PRICE_PER`: `CASE` sells the case that a row names at the row's price, and
                       `BOTTLE` sells single bottles at that price.
                     - `WORD`: a value of the field, `NONE` if the `word` says nothing about it, or
-                      `SKIP` to leave its rows out.
+                      `SKIP` to skip its rows.
 
-                    With `guided=true`, as the console sends it, a new wine that lacks something is
+                    With `guided=true`, as the console sends it, a new wine with missing fields is
                     kept as a draft (`GET /api/products/imports/drafts`), which `incomplete` counts.
-                    An optional cell that cannot be read is ignored with a warning, and a producer
-                    loses the region behind its name. These questions are asked, too:
+                    An optional cell that cannot be parsed is ignored with a warning, and a trailing
+                    region is stripped from producer names. Guided mode adds these questions:
 
-                    - `PRICE_PER` for every file with prices. Its further answer `ALWAYS_CASE` means
-                      that each row is a case, and `CASE_SIZE` then asks for the bottles in the
-                      cases whose rows do not state them.
+                    - `PRICE_PER` for every file with prices. Its additional option `ALWAYS_CASE`
+                      means that each row is a case, and `CASE_SIZE` then asks for the bottles in
+                      the cases whose rows do not state them.
                     - `VAT`: `INCLUDED`, or `EXCLUDED` to add the shop's rate if it has one.
                     - `WORD` for the field `heading`, about each row with a single text: a type,
-                      `COUNTRY`, `REGION` or `PRODUCER` for the rows below it, or `WINE` if it is no
-                      heading. `HEADINGS` answers this for all headings that are not understood.
+                      `COUNTRY`, `REGION` or `PRODUCER` for the rows below it, or `WINE` if it is
+                      not a heading. `HEADINGS` answers this for all unrecognised headings.
 
-                    `GET /api/products/imports/jobs/{id}/remarks` explains the remarks.
+                    `GET /api/products/imports/jobs/{id}/remarks` explains the error and warning
+                    codes.
                     """)
     @RolesAllowed("ADMIN")
     @PostMapping(path = "/preview", consumes = FILE)
@@ -143,14 +147,17 @@ class ImportController {
         return ImportPreview.of(importing.plan(list), list);
     }
 
+    /// @param answers the answers to import questions, as `id:value,id:value`
+    /// @param asDrafts whether to hold new products as drafts instead of publishing them; counted
+    ///   in `drafts`
+    /// @param guided whether to keep rows with missing fields as drafts and ask additional
+    ///   questions
     @Operation(
-            summary = "Start the import of a list of wines",
+            summary = "Start a product import",
             description =
                     """
-                    The call takes the file and the parameters of
-                    `POST /api/products/imports/preview`. The rows without faults are stored in the
-                    background, and only one import runs at a time. With `asDrafts=true`, the new
-                    wines that would be published are held back as drafts, which `drafts` counts.
+                    Takes the same file and parameters as `POST /api/products/imports/preview`.
+                    Valid rows are imported in the background. Only one import runs at a time.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes("409 IMPORT_RUNNING")
@@ -190,21 +197,22 @@ class ImportController {
     }
 
     @Operation(
-            summary = "List the latest imports of wines",
-            description = "The answer has the latest ten imports, newest first.")
+            summary = "List product imports",
+            description = "Returns the ten most recent imports, newest first.")
     @RolesAllowed("ADMIN")
     @GetMapping("/jobs")
     List<ImportJob> all() {
         return jobs.all();
     }
 
+    /// @param id the import job ID
     @Operation(
-            summary = "Get the progress of an import of wines",
+            summary = "Retrieve a product import",
             description =
                     """
                     `status` is `RUNNING`, `DONE` or `CANCELLED`, unless the import is being
-                    published or has been undone. `waiting` counts the rows that are not stored yet,
-                    and `endedAt` is absent while work goes on.
+                    published or has been undone. `waiting` counts unprocessed rows, and `endedAt`
+                    is absent while the job is in progress.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes("404 NOT_FOUND")
@@ -213,35 +221,34 @@ class ImportController {
         return jobs.find(id).orElseThrow(() -> notFound(id));
     }
 
+    /// @param id the import job ID
     @Operation(
-            summary = "List the rows of an import that have faults or warnings",
+            summary = "List an import's errors and warnings",
             description =
                     """
-                    A row with a fault is left out, unless it is `incomplete`. These codes are faults:
+                    A row with an error is skipped, unless it is `incomplete`. The error codes are:
 
                     - `MISSING`, `INVALID`: the cell is empty or not allowed. `message` says what is
                       allowed.
                     - `OTHER_CURRENCY`: the price names another currency, or has decimals in a
                       currency without any, and there is no `priceFactor`.
-                    - `OPEN_QUESTION`: the cell has no certain reading, and its question has no
-                      answer.
+                    - `OPEN_QUESTION`: the cell is ambiguous and its question is unanswered.
                     - `SKIPPED`: a word of the row has the answer `SKIP`, as those for beer and
                       spirits have by default.
                     - `LOST_LETTERS`: the cell has the replacement character U+FFFD.
-                    - `UNKNOWN_ID`, `AMBIGUOUS`, `DUPLICATE`: no wine has the id, several wines
+                    - `UNKNOWN_ID`, `AMBIGUOUS`, `DUPLICATE`: no wine has the ID, several wines
                       match, or an earlier row, whose number is in `value`, describes the same wine.
                     - `OTHER_WINE`, `WINE_IN_USE`: the row would turn a wine into another one. In a
-                      row without an id, another name, producer or type is enough for that.
+                      row without an ID, another name, producer or type is enough for that.
                     - `CHANGED_MEANWHILE`: the wine was deleted, or its `sku` was taken, while the
                       job ran.
 
-                    A row with only warnings is imported. These codes are warnings:
+                    A row with only warnings is imported. The warning codes are:
 
-                    - `UNLIKELY`, `UNKNOWN_COUNTRY`, `EXTRA_CELLS`: the row is imported as it is
-                      written.
+                    - `UNLIKELY`, `UNKNOWN_COUNTRY`, `EXTRA_CELLS`: the row is imported as is.
                     - `CHECK_DIGIT`: the barcode is imported, but its check digit is wrong.
-                    - `CONTRADICTED`: the name or another cell states another value. A variant
-                      counts before a column, and a column before the name.
+                    - `CONTRADICTED`: the name or another cell states another value. A variant takes
+                      precedence over a column, and a column over the name.
                     - `INFERRED`: no cell states the field, and `value` is assumed.
                     - `IGNORED`: the wine is imported without the value, such as an unreadable
                       barcode or a negative stock.
@@ -258,12 +265,13 @@ class ImportController {
         return jobs.remarks(id).orElseThrow(() -> notFound(id));
     }
 
+    /// @param id the import job ID
     @Operation(
-            summary = "Stop an import of wines",
+            summary = "Cancel a product import",
             description =
                     """
-                    The rows that the import has already stored are kept. An import that has ended
-                    does not change. The call also stops a publication or a reversal.
+                    Rows already imported are kept. Also stops a publish or undo in progress. Has no
+                    effect on a finished import.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes("404 NOT_FOUND")
@@ -273,12 +281,14 @@ class ImportController {
         return one(id);
     }
 
+    /// @param id the import job ID
     @Operation(
-            summary = "Publish the wines that an import has held back as drafts",
+            summary = "Publish an import's drafts",
             description =
                     """
-                    The import is `PUBLISHING` until its drafts are published. An undone import does
-                    not change. The answer is `IMPORT_RUNNING` during other work on any import.
+                    The import is `PUBLISHING` until its drafts are published. Has no effect on an
+                    undone import. Returns `IMPORT_RUNNING` while any other import operation is in
+                    progress.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes({"404 NOT_FOUND", "409 IMPORT_RUNNING"})
@@ -291,15 +301,16 @@ class ImportController {
         return one(id);
     }
 
+    /// @param id the import job ID
     @Operation(
-            summary = "Undo an import of wines",
+            summary = "Undo a product import",
             description =
                     """
-                    The import is `UNDOING` and then `UNDONE`. Its new wines are deleted, and each
-                    field that it has changed gets its former value, unless it was changed again
-                    since. `undone` counts the wines that are undone completely, and `kept` the
-                    others. A repeated call checks only the kept ones again. The answer is
-                    `IMPORT_RUNNING` during other work on any import.
+                    Deletes the products that the import created and restores the fields that it
+                    changed, unless they have been edited since. The status becomes `UNDOING`, then
+                    `UNDONE`. `undone` counts fully reverted products and `kept` the rest; a retry
+                    checks only the kept ones. Returns `IMPORT_RUNNING` while any other import
+                    operation is in progress.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes({"404 NOT_FOUND", "409 IMPORT_RUNNING"})
@@ -312,9 +323,14 @@ class ImportController {
         return one(id);
     }
 
+    /// @param id the import job ID
     @Operation(
-            summary = "List the wines of an import that could not be undone",
-            description = "`fields` are those that were not undone, and are empty for a new wine.")
+            summary = "List products kept after an undo",
+            description =
+                    """
+                    `fields` lists the fields that were not restored, and is empty for a new
+                    product.
+                    """)
     @RolesAllowed("ADMIN")
     @ProblemCodes("404 NOT_FOUND")
     @GetMapping("/jobs/{id}/kept-wines")

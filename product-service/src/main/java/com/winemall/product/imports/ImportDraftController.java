@@ -43,12 +43,12 @@ class ImportDraftController {
     }
 
     @Operation(
-            summary = "List the incomplete drafts of imports",
+            summary = "List import drafts",
             description =
                     """
-                    An import with `guided=true` keeps a row that lacks something as a draft. It is
-                    not a wine until it is complete, so no other call finds it. Its `remarks` with
-                    `fault` name the fields that it lacks. The answer has the first 10,000 drafts.
+                    Returns up to 10,000 incomplete rows from imports with `guided=true`. These
+                    drafts are not products until completed, so other endpoints do not return them.
+                    Entries in `remarks` with `fault` identify the missing fields.
                     """)
     @RolesAllowed("ADMIN")
     @GetMapping
@@ -58,14 +58,13 @@ class ImportDraftController {
     }
 
     @Operation(
-            summary = "Complete drafts of imports",
+            summary = "Complete import drafts",
             description =
                     """
-                    Each of up to 200 drafts gets those of the values that it lacks, and keeps what
-                    its file has stated. `price` is in minor units. A draft that then lacks nothing
-                    becomes a wine with the same id. That wine has the status `DRAFT`, unless
-                    `publish` is true and its file does not hide it. Unknown ids are left out, so
-                    the call can be repeated.
+                    Fills in the missing fields of up to 200 drafts, keeping the values from the
+                    file. A complete draft becomes a product with the same ID. Its status is
+                    `DRAFT`, unless `publish` is true and the file does not hide it. Unknown IDs are
+                    ignored, so retries are safe.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes("409 IMPORT_RUNNING")
@@ -77,8 +76,8 @@ class ImportDraftController {
     }
 
     @Operation(
-            summary = "Discard drafts of imports",
-            description = "The call deletes up to 200 incomplete drafts. Unknown ids are left out.")
+            summary = "Discard import drafts",
+            description = "Deletes up to 200 incomplete drafts. Unknown IDs are ignored.")
     @RolesAllowed("ADMIN")
     @PostMapping("/deletion")
     @ResponseStatus(HttpStatus.NO_CONTENT)
@@ -90,10 +89,18 @@ class ImportDraftController {
         return ids.stream().map(ProductId::new).toList();
     }
 
+    /// The incomplete import drafts.
+    ///
+    /// @param total the total number of drafts
+    /// @param drafts the first 10,000 drafts
     record ImportDrafts(int total, List<ImportDraft> drafts) {}
 
-    /// @param row of its file, as a spreadsheet shows it
-    /// @param wine its main cells, as the shop's own file has them
+    /// An imported row with missing fields.
+    ///
+    /// @param id the draft ID, which becomes the product ID
+    /// @param row the spreadsheet row number, starting at 1
+    /// @param wine the main field values, in the export format
+    /// @param remarks the row's errors and warnings
     record ImportDraft(
             ProductId id, int row, Map<String, String> wine, List<ImportRemark> remarks) {
 
@@ -104,9 +111,24 @@ class ImportDraftController {
         }
     }
 
+    /// A selection of import drafts.
+    ///
+    /// @param ids the draft IDs
     record DraftSelection(
             @NotNull @Size(min = 1, max = ImportWriter.BATCH) List<@NotNull UUID> ids) {}
 
+    /// The values for missing fields of import drafts. Values from the file are kept.
+    ///
+    /// @param ids the draft IDs
+    /// @param name the wine name
+    /// @param producer the producer name
+    /// @param type the wine type
+    /// @param country the country of origin
+    /// @param vintage the vintage
+    /// @param bottleMl the bottle size, in millilitres
+    /// @param packSize the number of bottles sold as one unit
+    /// @param price the unit price, in minor units of the shop's currency
+    /// @param publish whether to publish the completed products, unless the file hides them
     record DraftCompletion(
             @NotNull @Size(min = 1, max = ImportWriter.BATCH) List<@NotNull UUID> ids,
             @Nullable @Size(max = 200) String name,

@@ -4,16 +4,23 @@ import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// An import of a list of wines that runs in the background. Each row of the list counts in one of
-/// the numbers from `waiting` to `incomplete`.
+/// A background product import. Each row is counted in one of `waiting`, `created`, `changed`,
+/// `unchanged`, `leftOut` and `incomplete`.
 ///
-/// @param waiting rows that are still to be stored, or that were not stored before the cancellation
-/// @param incomplete rows that lack something, and have not been completed or discarded yet
-/// @param drafts new wines that were held back, and are still drafts
-/// @param undone wines that were deleted again, or have their former values back
-/// @param kept wines that could not be undone
-/// @param photos addresses of photos that it has taken on; their downloads go on after `endedAt`
-/// @param endedAt absent while the import is stored, published or undone
+/// @param id the import job ID
+/// @param status the job status
+/// @param waiting the number of rows not yet processed, including those left by a cancellation
+/// @param created the number of products created
+/// @param changed the number of products updated
+/// @param unchanged the number of rows that changed nothing
+/// @param leftOut the number of rows skipped
+/// @param incomplete the number of rows with missing fields, not yet completed or discarded
+/// @param drafts the number of new products still held as drafts
+/// @param undone the number of products deleted or restored by an undo
+/// @param kept the number of products that could not be reverted
+/// @param photos the number of photo URLs queued; downloads continue after `endedAt`
+/// @param startedAt when the job started
+/// @param endedAt when the job ended; absent while it is importing, publishing or undoing
 record ImportJob(
         UUID id,
         Status status,

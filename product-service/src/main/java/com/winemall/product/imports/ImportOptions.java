@@ -15,12 +15,17 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springdoc.core.annotations.ParameterObject;
 
-/// What the merchant sets for a whole list of wines. Except for the factor, each value applies to
-/// the new wines whose row has none, and never changes a wine that the shop has.
+/// The options of a product import. Defaults apply to new products whose row has no value, never to
+/// existing products.
 ///
-/// @param price in minor units
-/// @param priceFactor by which the list's prices are multiplied, such as an exchange rate or a
-///   markup
+/// @param producer the default producer for new products
+/// @param type the default wine type for new products
+/// @param country the default country for new products
+/// @param bottleMl the default bottle size for new products, in millilitres
+/// @param price the default price for new products, in minor units of the shop's currency
+/// @param initialStock the default stock for new products, in units
+/// @param forSale whether new products accept orders by default
+/// @param priceFactor the multiplier for the file's prices, such as an exchange rate or markup
 @ParameterObject
 record ImportOptions(
         @Nullable @Size(max = 200) String producer,

@@ -22,27 +22,27 @@ class ImportPhotoController {
         this.downloads = downloads;
     }
 
+    /// @param id the import job ID
     @Operation(
-            summary = "Get the progress of the photos of an import",
+            summary = "Retrieve an import's photo progress",
             description =
                     """
-                    The field `photos` of a list has the addresses of up to 8 photos for each wine.
-                    They are downloaded when the import has stored its wines, and are added after
-                    the wine's other photos. An address that an earlier import has downloaded or is
-                    downloading for the wine does not count. A wine with a photo that staff have
-                    uploaded gets none, and its addresses are `skipped`. A later import tries the
-                    `failed` ones again. These are the reasons:
+                    A file's `photos` field holds up to 8 photo URLs per product. They are
+                    downloaded after the products are imported, and appended to existing photos. A
+                    URL that an earlier import has downloaded or is downloading for the wine does
+                    not count. URLs are `skipped` if staff have uploaded a photo for the product. A
+                    later import retries `failed` downloads. The failure reasons are:
 
-                    - `NOT_AN_ADDRESS`, `ADDRESS_NOT_ALLOWED`: the text is no address on the web, or
-                      the address or its redirect is not a public one with HTTPS.
-                    - `UNREACHABLE`, `TIMED_OUT`: the host did not answer, or not completely within
-                      20 seconds. There were four attempts.
-                    - `REFUSED`: the host answered with `httpStatus`. The statuses 408, 429 and 5xx
+                    - `NOT_AN_ADDRESS`, `ADDRESS_NOT_ALLOWED`: the value is not a URL, or it or its
+                      redirect is not a public HTTPS URL.
+                    - `UNREACHABLE`, `TIMED_OUT`: the host did not send a complete response within
+                      20 seconds in any of four attempts.
+                    - `REFUSED`: the host responded with `httpStatus`. The statuses 408, 429 and 5xx
                       get four attempts.
-                    - `TOO_LARGE`, `UNREADABLE`: the file has more than 8 MB, or is not a JPEG or
-                      PNG file of at most 17 million pixels.
-                    - `TOO_MANY_PHOTOS`: the wine has no room for this photo and the following ones.
-                    - `INTERRUPTED`: the shop was stopped or has failed during the last attempt.
+                    - `TOO_LARGE`, `UNREADABLE`: the file exceeds 8 MB, or is not a JPEG or PNG file
+                      of at most 17 megapixels.
+                    - `TOO_MANY_PHOTOS`: this and the following photos exceed the product's limit.
+                    - `INTERRUPTED`: the shop stopped or crashed during the last attempt.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes("404 NOT_FOUND")

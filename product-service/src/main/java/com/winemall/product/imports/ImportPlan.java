@@ -56,7 +56,7 @@ final class ImportPlan {
         this.defaults = list.options().cells();
     }
 
-    /// @param known is changed: it gets the wines that the list adds
+    /// @param known the existing wines, to which this method adds the file's new ones
     static List<PlannedRow> of(
             WineList list, KnownWines known, ImportRules rules, IdGenerator ids) {
         var plan = new ImportPlan(list, known, rules, ids);

@@ -7,13 +7,18 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What an import of a list of wines would do.
+/// The result of a dry run of a product import.
 ///
-/// @param incomplete the rows that lack something, and are kept as drafts
-/// @param withoutSize the new wines that get 750 ml because nothing states their size
-/// @param withPhotos the wines for which the file has addresses of photos
-/// @param examples the first rows that add a wine, and the first that change one
-/// @param remarked all rows that have faults or warnings
+/// @param created the number of products that would be created
+/// @param changed the number of products that would be updated
+/// @param unchanged the number of rows that would change nothing
+/// @param leftOut the number of rows that would be skipped
+/// @param incomplete the number of rows with missing fields that would be kept as drafts
+/// @param withoutSize the number of new products that default to 750 ml
+/// @param withPhotos the number of products with photo URLs in the file
+/// @param examples the first rows that create a product, and the first that update one
+/// @param remarked all rows with errors or warnings
+/// @param readings how each column is parsed
 record ImportPreview(
         int created,
         int changed,
@@ -73,7 +78,10 @@ record ImportPreview(
                                 row.changes()));
     }
 
-    /// @param wine its main cells after the import, as the shop's own file has them
-    /// @param changes empty for a new wine
+    /// A sample row of an import preview.
+    ///
+    /// @param row the spreadsheet row number, starting at 1
+    /// @param wine the main field values after the import, in the export format
+    /// @param changes the changed fields; empty for a new product
     record ExampleRow(int row, Map<String, String> wine, List<ChangedCell> changes) {}
 }

@@ -3,11 +3,13 @@ package com.winemall.product.imports;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// A fault or a warning about one cell of a list of wines.
+/// An error or warning about one cell of a product import.
 ///
-/// @param field the column of the shop's own file
-/// @param value the cell as it is written, unless the code says otherwise
-/// @param message says in English what is allowed, or what was done
+/// @param field the column name in the export format
+/// @param code the error or warning code
+/// @param fault true for an error, false for a warning
+/// @param value the original cell value, unless the code specifies otherwise
+/// @param message an English explanation of what is allowed or what was done
 record ImportRemark(String field, Code code, boolean fault, String value, String message) {
 
     private static final int VALUE_LENGTH_MAX = 100;

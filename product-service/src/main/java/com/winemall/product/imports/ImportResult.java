@@ -53,9 +53,14 @@ sealed interface ImportResult {
     /// No row was imported.
     record Refused(List<InvalidCell> errors) implements ImportResult {}
 
-    /// @param rows those that create or change a product
-    /// @param warnings cells that were imported, or left out, but should be looked at
-    /// @param columnsLeftOut the titles of the columns that were not read
+    /// The result of a synchronous product import.
+    ///
+    /// @param created the number of products created
+    /// @param changed the number of products updated
+    /// @param unchanged the number of rows that changed nothing
+    /// @param rows the rows that create or update a product
+    /// @param warnings the imported or ignored cells that need review
+    /// @param columnsLeftOut the headers of the ignored columns
     record Imported(
             int created,
             int changed,
@@ -65,9 +70,14 @@ sealed interface ImportResult {
             List<String> columnsLeftOut)
             implements ImportResult {}
 
-    /// @param row as a spreadsheet shows it; the header is row 1
-    /// @param id absent for a product that would be created
-    /// @param changes absent for a new product
+    /// A row that creates or updates a product.
+    ///
+    /// @param row the spreadsheet row number, starting at 1
+    /// @param id the product ID; absent for a new product in a dry run
+    /// @param producer the producer name
+    /// @param name the wine name
+    /// @param vintage the vintage year
+    /// @param changes the changed fields; absent for a new product
     record ImportedRow(
             int row,
             @Nullable ProductId id,
@@ -76,11 +86,17 @@ sealed interface ImportResult {
             @Nullable Integer vintage,
             @Nullable List<ChangedCell> changes) {}
 
-    /// @param from absent if the cell was empty
-    /// @param to absent if the cell is empty now
+    /// A field changed by an import.
+    ///
+    /// @param field the field name
+    /// @param from the old value; absent if empty
+    /// @param to the new value; absent if empty
     record ChangedCell(String field, @Nullable String from, @Nullable String to) {}
 
-    /// @param row as a spreadsheet shows it; the header is row 1
-    /// @param field the column
+    /// A problem with one cell of an imported file.
+    ///
+    /// @param row the spreadsheet row number, starting at 1
+    /// @param field the column name
+    /// @param message the problem description
     record InvalidCell(int row, String field, String message) {}
 }

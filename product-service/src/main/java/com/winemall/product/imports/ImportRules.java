@@ -36,7 +36,7 @@ class ImportRules {
 
     /// Returns the wine as it would be after the step.
     ///
-    /// @param before null for a new wine
+    /// @param before the previous cells, or null for a new wine
     /// @param remarks the list to which faults are added, at most one for each field
     /// @return null if the list has a fault
     @Nullable NewProduct apply(

@@ -11,9 +11,9 @@ import java.util.stream.Collectors;
 /// What one row of a list is going to do to one wine. The steps of a running import are kept as
 /// JSON in `product_import_batch` and `product_import_draft`, so a new field has to be nullable.
 ///
-/// @param row as a spreadsheet shows it
+/// @param row the spreadsheet row number
 /// @param hasId whether the row named the wine by its id
-/// @param cells of a new wine, or the cells that change; an empty cell removes a value
+/// @param cells the cells of a new wine, or the cells that change; an empty cell removes a value
 record ImportStep(int row, ProductId id, boolean isNew, boolean hasId, Map<String, String> cells) {
 
     /// Returns a step that comes from no row of a list.

@@ -19,10 +19,10 @@ import org.springframework.util.DigestUtils;
 ///
 /// @param formerCells the earlier text of each cell that the import has changed; null for a new
 ///   wine
-/// @param storedCells those cells and the wine's size and price, as the import has left them; null
-///   for a new wine, and if version 1.0.0 has stored the row
-/// @param fingerprint of the wine's cells after the import. Unlike the time of the last change, it
-///   matches again when a later import has been undone
+/// @param storedCells the changed cells plus the size and price, as the import left them; null for
+///   a new wine and for rows stored by version 1.0.0
+/// @param fingerprint the hash of the wine's cells after the import. Unlike the time of the last
+///   change, it matches again when a later import has been undone
 record ImportedWine(
         ProductId id,
         @Nullable Map<String, String> formerCells,
@@ -32,7 +32,7 @@ record ImportedWine(
     /// A price is wrong for another size, so if one of these cells stays, all of them do.
     private static final Set<String> SIZE_AND_PRICE = Set.of("bottleMl", "packSize", "price");
 
-    /// @param before null for a new wine
+    /// @param before the previous cells, or null for a new wine
     static ImportedWine of(ProductId id, @Nullable Map<String, String> before, NewProduct stored) {
         var after = ProductSheet.cells(id, stored);
         if (before == null) {

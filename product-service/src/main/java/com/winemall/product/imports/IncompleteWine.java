@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 /// A draft from a row that lacks something which every wine needs (ADR 102). It is no product yet,
 /// so nothing can list or sell it.
 ///
-/// @param importId null if that import is no longer kept
-/// @param step adds the wine once it has all its cells
+/// @param importId the import ID, or null if that import is no longer kept
+/// @param step the step that adds the wine once it has all its cells
 /// @param remarks its faults name the fields that it lacks
 /// @param photos the addresses that its row has named
 record IncompleteWine(

@@ -3,9 +3,12 @@ package com.winemall.product.imports;
 import com.winemall.contracts.ProductId;
 import java.util.List;
 
-/// A wine whose import could not be undone, or only in part.
+/// A product whose import could not be fully undone.
 ///
-/// @param fields those that have not got their former values; empty for a new wine
+/// @param id the product ID
+/// @param title the product title
+/// @param reason why the product was kept
+/// @param fields the fields that were not restored; empty for a new product
 record KeptWine(ProductId id, String title, Reason reason, List<String> fields) {
 
     enum Reason {

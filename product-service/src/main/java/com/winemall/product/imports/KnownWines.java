@@ -31,7 +31,7 @@ final class KnownWines {
     private final Map<List<String>, List<Map<String, String>>> byKey = new HashMap<>();
     private final Map<String, Map<String, String>> byId = new HashMap<>();
 
-    /// @param cells of a wine, with its id
+    /// @param cells a wine's cells, including its ID
     void add(Map<String, String> cells) {
         var wine = Map.copyOf(cells);
         byId.put(cell(wine, ProductSheet.ID), wine);
@@ -47,7 +47,7 @@ final class KnownWines {
         return byId.get(id);
     }
 
-    /// @param sku as [#sku] returns it
+    /// @param sku the SKU, as [#sku] returns it
     List<Map<String, String>> withSku(String sku) {
         return byKey.getOrDefault(List.of("sku", sku), List.of());
     }
@@ -109,7 +109,7 @@ final class KnownWines {
     /// Compares a field of the row with that of the wine in each language. Accents, capitals,
     /// blanks and the order of the words make no difference.
     ///
-    /// @param optional words that either side may leave out
+    /// @param optional the words that either side may omit
     private static boolean hasOtherWords(
             Map<String, String> wine, Map<String, String> row, String field, String optional) {
         if (agree(cell(wine, field), cell(row, field))) {
@@ -189,7 +189,7 @@ final class KnownWines {
                 .toList();
     }
 
-    /// @param text null if the cell was emptied, which is an error of its own
+    /// @param text the cell text; null if the cell was emptied, which is an error of its own
     private static boolean differs(
             Map<String, String> stored, String column, @Nullable String text) {
         return text != null && !folded(cell(stored, column)).equals(folded(text));

@@ -19,9 +19,9 @@ final class NumberColumn {
     private final String rule;
     private final Question mark;
 
-    /// @param rule says what a cell must be
-    /// @param reader returns empty if a cell cannot be read with a mark
-    /// @param stored converts a number to what the shop would store
+    /// @param rule the description of a valid cell
+    /// @param reader the parser, which returns empty if a cell cannot be read with a mark
+    /// @param stored a function that converts a number to what the shop would store
     NumberColumn(
             MappedFile file,
             String field,

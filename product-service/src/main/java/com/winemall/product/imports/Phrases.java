@@ -20,7 +20,7 @@ final class Phrases {
 
     private final Map<List<String>, List<String>> keys = new HashMap<>();
 
-    /// @param lists phrases by their keys. A phrase may have several keys
+    /// @param lists the phrases by key; a phrase may have several keys
     Phrases(Map<String, List<String>> lists) {
         lists.forEach((key, phrases) ->
                 phrases.forEach(

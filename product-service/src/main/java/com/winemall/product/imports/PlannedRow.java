@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
 
 /// What a row of a list does.
 ///
-/// @param number as a spreadsheet shows it
+/// @param number the spreadsheet row number
 /// @param wine the cells of the wine that the row means, before any change
-/// @param step null if there is nothing to store
+/// @param step the import step, or null if there is nothing to store
 record PlannedRow(
         int number,
         Outcome outcome,

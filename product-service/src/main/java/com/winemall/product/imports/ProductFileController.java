@@ -57,27 +57,27 @@ class ProductFileController {
         return CsvWriter.download("wines.csv", sheet::write);
     }
 
-    /// @param dryRun whether to only report what would happen. A dry run stores nothing, not even
-    ///   its idempotency key
+    /// @param dryRun whether to report the result without storing anything, including the
+    ///   idempotency key
     @Operation(
-            summary = "Import a file of wines",
+            summary = "Import products synchronously",
             description =
                     """
-                    The body is a file like that of `GET /api/products` with `Accept: text/csv`.
-                    This call is one transaction, so send thousands of changes to
-                    `POST /api/products/imports/jobs`. If any row is invalid, no row is stored, and
-                    the answer is 400 with the `row` and `field` of each error. `dryRun=true` stores
-                    nothing.
+                    The body is a file in the export format of `GET /api/products` with `Accept:
+                    text/csv`. The import runs in a single transaction, so send thousands of changes
+                    to `POST /api/products/imports/jobs`. If any row is invalid, no row is stored,
+                    and the response is 400 with the `row` and `field` of each error. `dryRun=true`
+                    stores nothing.
 
-                    The columns are recognised by their titles, and the values are read as
-                    `POST /api/products/imports/preview` describes. Prices are also in minor units
-                    if their column has only digits. Names are taken as they are, and missing values
+                    Columns are detected by their headers, and values are parsed as `POST
+                    /api/products/imports/preview` describes. Prices are also in minor units if
+                    their column has only digits. Names are taken as they are, and missing values
                     are not filled in, so a new wine needs its `producer` and `initialStock`.
-                    Pairings and scores have semicolons between them:
-                    `James Suckling 95; Jancis Robinson 17.5/20`.
+                    Pairings and scores are separated by semicolons: `James Suckling 95; Jancis
+                    Robinson 17.5/20`.
 
-                    A row changes the wine that has its `id` or, failing that, its `sku`. Otherwise
-                    it changes the wine that has its barcode, its LWIN or its name and producer,
+                    A row updates the wine that has its `id` or, failing that, its `sku`. Otherwise
+                    it updates the wine that has its barcode, its LWIN or its name and producer,
                     together with the same vintage, bottle size and pack size. A row that matches no
                     wine creates one. In a row without `id`, empty cells and `initialStock` do not
                     change an existing wine, and an empty `forSale` never does. A row is invalid if

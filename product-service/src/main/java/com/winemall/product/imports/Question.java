@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /// One decision about the reading of a column, which holds for all its rows (ADR 84).
 ///
-/// @param id is the same in each file with this column or word, so that answers can be remembered
+/// @param id the question ID, which is the same in each file with this column or word, so that
+///   answers can be remembered
 /// @param presumed the answer that the file suggests; null if the merchant has to decide
 /// @param isProven whether the file's values show the presumed answer, which then overrides the
 ///   answer for an earlier file

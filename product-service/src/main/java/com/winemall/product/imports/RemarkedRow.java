@@ -3,10 +3,11 @@ package com.winemall.product.imports;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A row of a list of wines that has faults or warnings.
+/// An import row with errors or warnings.
 ///
-/// @param row as a spreadsheet shows it
-/// @param wine its name and vintage; empty if the row has no name
-/// @param incomplete true if the row is kept as a draft in spite of its faults; otherwise absent
+/// @param row the spreadsheet row number, starting at 1
+/// @param wine the wine name and vintage; empty if the row has no name
+/// @param remarks the errors and warnings
+/// @param incomplete true if the row is kept as a draft despite its errors; otherwise absent
 record RemarkedRow(
         int row, String wine, List<ImportRemark> remarks, @Nullable Boolean incomplete) {}

@@ -7,11 +7,12 @@ import java.util.regex.Pattern;
 
 /// A row of a list of wines, with its values in the form of the shop's own file.
 ///
-/// @param number as a spreadsheet shows it, from 1
-/// @param cells by the columns of [ProductSheet]. A cell that cannot be read is absent
+/// @param number the spreadsheet row number, starting at 1
+/// @param cells the values, keyed by the columns of [ProductSheet]. A cell that cannot be read is
+///   absent
 /// @param inferred likely values that the row does not state. They only complete a new wine, and
 ///   each gives a warning
-/// @param written returns the text that the file has for a field
+/// @param written a function that returns the text that the file has for a field
 record SheetRow(
         int number,
         Map<String, String> cells,

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// wines.
 ///
 /// @param hasSize whether the text has any word for a size
-/// @param millilitres null unless the text names exactly one size
+/// @param millilitres the bottle size; null unless the text names exactly one size
 /// @param rest the text without its sizes
 record Shelf(boolean hasSize, @Nullable Integer millilitres, String rest) {
 

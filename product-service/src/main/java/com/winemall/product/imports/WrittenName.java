@@ -13,11 +13,11 @@ import java.util.stream.Stream;
 /// A name, a variant or a size as other shops write it, such as `Clos du Merle 2021, 6x1.5L`. It
 /// gives each value in the text, so that the caller notices if there are several.
 ///
-/// @param name without years, sizes and cases at its end, and without a year at its start, because
-///   the wine's title adds them again
+/// @param name the name without years, sizes and cases at its end, and without a year at its start,
+///   because the wine's title adds them again
 /// @param vintage the only year in the text, or `NV`; otherwise empty
 /// @param size the sizes and cases as they are written; empty if the text has none
-/// @param packs numbers of bottles in a case
+/// @param packs the case sizes, in bottles
 /// @param rest the text without all that was understood
 record WrittenName(
         String name,

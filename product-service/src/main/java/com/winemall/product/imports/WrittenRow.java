@@ -21,7 +21,7 @@ final class WrittenRow {
     private final Map<String, String> inferred = new LinkedHashMap<>();
     private final List<ImportRemark> remarks = new ArrayList<>();
 
-    /// @param written returns the text of a field
+    /// @param written a function that returns the text of a field
     WrittenRow(int number, UnaryOperator<String> written, Readings readings, ImportMode mode) {
         this.number = number;
         this.written = written;

@@ -82,9 +82,10 @@ final class StockFile {
     /// A row's time is part of its reference, because many tills number their receipts anew each
     /// day.
     ///
-    /// @param sign -1 if the file lists sold units as positive numbers
-    /// @param reference of the rows without a receipt; null to know the file by its content
-    /// @param at of the rows without a time
+    /// @param sign the quantity multiplier: -1 if the file lists sold units as positive numbers
+    /// @param reference the reference for rows without a receipt; null to derive it from the file
+    ///   content
+    /// @param at the default for rows without a time
     static List<UpdateLine> differences(
             MappedFile file, int sign, @Nullable String reference, Instant at, ZoneId zone) {
         var ofFile = reference == null || reference.isBlank() ? fingerprint(file) : reference;

@@ -15,7 +15,7 @@ record StockReport(String reference, int quantity, Instant at) {
 
     /// Returns empty if any of the lines is invalid, because the sum of the others would be wrong.
     ///
-    /// @param now replaces a later time, which comes from a till whose clock is fast
+    /// @param now the current time, which caps timestamps from a POS whose clock is fast
     static Optional<StockReport> sumOf(List<UpdateLine> lines, UpdateKind kind, Instant now) {
         long sum = 0;
         for (var line : lines) {

@@ -57,15 +57,15 @@ class StockUpdateController {
         this.clock = clock;
     }
 
+    /// @param preview whether to return the result without changing stock
     @Operation(
-            summary =
-                    "Record sales at the point of sale, other differences, or a count of the stock",
+            summary = "Create a stock update",
             description =
                     """
-                    A point of sale reports up to 200 lines, as `docs/integrations.md` describes.
-                    The `kind` `DIFFERENCES` needs a `reference`, and `COUNT` needs an `at` that is
-                    not in the future. `taking` says where the units of a decrease come from. A
-                    count gets 503 while order-service does not answer.
+                    Records up to 200 lines of point of sale (POS) sales, adjustments or stock
+                    counts; see `docs/integrations.md`. `DIFFERENCES` requires a `reference`, and
+                    `COUNT` an `at` that is not in the future. `taking` shows the sources of a
+                    decrease. A count returns 503 while order-service is unavailable.
                     """)
     @RolesAllowed("CELLAR")
     @PostMapping
@@ -89,20 +89,26 @@ class StockUpdateController {
     }
 
     @Operation(
-            summary = "Show the columns of a stock file",
-            description = "The call changes nothing, and answers how the file would be read.")
+            summary = "Preview a stock file's columns",
+            description = "Returns the detected column mapping, without importing anything.")
     @RolesAllowed("CELLAR")
     @PostMapping(path = "/files/columns", consumes = FILE)
     FilePreview columns(ColumnChoice choice, @RequestBody byte[] file) {
         return choices.preview(StockFile.LAYOUT, SpreadsheetReader.read(file), choice);
     }
 
+    /// @param kind the meaning of the quantities: units sold (`SALES`), signed adjustments
+    ///   (`DIFFERENCES`) or a stocktake (`COUNT`)
+    /// @param at the time of the count, or of rows without their own time
+    /// @param reference the deduplication reference for rows without a receipt number; derived from
+    ///   the file content by default
+    /// @param preview whether to return the result without changing stock
     @Operation(
-            summary = "Record the sales, the differences or the count of a stock file",
+            summary = "Import a stock file",
             description =
                     """
-                    This works like `POST /api/products/stock-updates`, but the lines come from a
-                    file, which `docs/integrations.md` describes. `kind` can also be `SALES`.
+                    Works like `POST /api/products/stock-updates`, but reads the lines from a file.
+                    See `docs/integrations.md` for the format.
                     """)
     @RolesAllowed("CELLAR")
     @PostMapping(path = "/files", consumes = FILE)
@@ -153,8 +159,14 @@ class StockUpdateController {
         COUNT
     }
 
-    /// @param reference of differences, such as the number of a receipt
-    /// @param at when the units were sold or counted; required for a count
+    /// A stock update from a point of sale (POS).
+    ///
+    /// @param kind `DIFFERENCES` for relative adjustments, or `COUNT` for a stocktake that includes
+    ///   paid units still in the shop
+    /// @param reference the deduplication reference, such as a receipt number; required for
+    ///   `DIFFERENCES`
+    /// @param at when the units were sold or counted; required for `COUNT`
+    /// @param lines the quantities by product
     record StockUpdate(
             @NotNull UpdateKind kind,
             @Nullable @Size(max = StockFile.REFERENCE_MAX) String reference,
@@ -162,6 +174,12 @@ class StockUpdateController {
             @NotNull @Size(min = 1, max = 200) List<@NotNull @Valid StockUpdateLine> lines)
             implements StrictBody {}
 
+    /// A stock update line, which identifies its product by ID, SKU or barcode.
+    ///
+    /// @param productId the product ID
+    /// @param sku the merchant's stock keeping unit (SKU)
+    /// @param barcode the product barcode
+    /// @param quantity the units counted, or the change in units (negative for a sale)
     record StockUpdateLine(
             @Nullable UUID productId,
             @Nullable @Size(max = 100) String sku,

@@ -5,18 +5,28 @@ import com.winemall.product.stock.CounterSaleSources;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What an update has done, or would do.
+/// The result or preview of a stock update.
 ///
-/// @param wines those whose stock changes
+/// @param lines the result of each line
+/// @param wines the products whose stock changes
 record StockUpdateResult(List<StockLineResult> lines, List<WineStockChange> wines) {
 
-    /// @param line the position in the call or the row in the file, from 1
-    /// @param number by which the line names its wine
+    /// The result of one stock update line.
+    ///
+    /// @param line the position in the request or row in the file, starting at 1
+    /// @param number the product identifier given in the line
+    /// @param outcome the result. `SUPERSEDED` means that a later count already covers the line,
+    ///   and `CONFLICT` that the same reference or count time was recorded with another quantity
+    /// @param productId the ID of the matched product, if any
     record StockLineResult(
             int line, String number, Outcome outcome, @Nullable ProductId productId) {}
 
-    /// @param change of the units that are in the shop
-    /// @param taking where the units of a decrease come from
+    /// The stock change of one product.
+    ///
+    /// @param productId the product ID
+    /// @param title the product title
+    /// @param change the change in the number of units in the shop
+    /// @param taking the sources of the units, for a decrease
     record WineStockChange(
             ProductId productId, String title, int change, @Nullable CounterSaleSources taking) {}
 

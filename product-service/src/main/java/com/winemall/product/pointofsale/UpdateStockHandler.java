@@ -194,7 +194,7 @@ class UpdateStockHandler {
                         .add(new StockLineResult(it.line(), it.wine().shown(), outcome, wine)));
     }
 
-    /// @param departures empty unless the lines are a count
+    /// @param departures the departures from the shop; empty unless the lines are a count
     private record WineUpdate(
             Candidate wine, List<UpdateLine> lines, List<Departure> departures, Instant now) {}
 }

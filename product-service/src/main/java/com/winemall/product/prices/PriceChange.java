@@ -4,12 +4,21 @@ import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// A change of many prices, with the numbers of its lines.
+/// A bulk price change.
 ///
-/// @param changed the prices that a preview would change, or that were changed
-/// @param leftOut the other wines
-/// @param undone those of `changed` that have their former value again
-/// @param kept those of `changed` that could not be undone
+/// @param id the price change ID
+/// @param status the price change status
+/// @param rule the pricing rule
+/// @param changed the number of prices changed, or that a preview would change
+/// @param leftOut the number of products skipped
+/// @param undone the number of prices restored by an undo
+/// @param kept the number of prices that an undo could not restore
+/// @param createdAt the creation time
+/// @param createdBy the staff member who created the preview
+/// @param appliedAt when the change was applied
+/// @param appliedBy the staff member who applied it
+/// @param undoneAt when the change was undone
+/// @param undoneBy the staff member who undid it
 record PriceChange(
         UUID id,
         Status status,

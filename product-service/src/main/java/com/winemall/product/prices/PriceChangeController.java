@@ -55,11 +55,11 @@ class PriceChangeController {
     }
 
     @Operation(
-            summary = "Preview a change of many prices",
+            summary = "Preview a bulk price change",
             description =
                     """
-                    The call stores the old and the new price of up to 6,000 wines, in any status,
-                    and changes none of them. The preview is kept for 7 days.
+                    Calculates new prices for up to 6,000 products in any status, without applying
+                    them. The preview is kept for 7 days.
 
                     - The `rule` has either `percent` or `amount`, which is negative to lower
                       prices. Amounts are in minor units.
@@ -67,9 +67,10 @@ class PriceChangeController {
                       false.
                     - Each new price is rounded to the nearest multiple of `roundTo`, plus `ending`:
                       100 and 90 give prices such as 24.90. By default they are 1 and 0. Rounding
-                      never moves a price in the other direction than the rule.
+                      never moves a price against the rule's direction.
 
-                    `changed` counts the prices that would change, and `leftOut` the other wines.
+                    `changed` counts the prices that would change, and `leftOut` the skipped
+                    products.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes("404 PRODUCT_NOT_FOUND")
@@ -97,11 +98,11 @@ class PriceChangeController {
     }
 
     @Operation(
-            summary = "List the changes of many prices",
+            summary = "List bulk price changes",
             description =
                     """
-                    The list has the changes that were applied in the last 365 days, the latest
-                    first. It has no previews.
+                    Returns changes applied in the last 365 days, newest first. Previews are
+                    excluded.
                     """)
     @RolesAllowed("ADMIN")
     @GetMapping
@@ -110,13 +111,13 @@ class PriceChangeController {
         return queries.applied(paging);
     }
 
+    /// @param id the price change ID
     @Operation(
-            summary = "Get a change of many prices",
+            summary = "Retrieve a bulk price change",
             description =
                     """
-                    `createdBy`, `appliedBy` and `undoneBy` name the members of staff. Of the
-                    `changed` prices, `undone` have their former value again, and `kept` could not
-                    get it.
+                    Of the `changed` prices, `undone` counts those restored by an undo and `kept`
+                    those that could not be restored.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes("404 PRICE_CHANGE_NOT_FOUND")
@@ -129,22 +130,24 @@ class PriceChangeController {
                                 "There is no price change with the id " + id));
     }
 
+    /// @param id the price change ID
     @Operation(
-            summary = "List the old and new prices of a change",
+            summary = "List a price change's lines",
             description =
                     """
-                    The wines that were kept or left out come first, and then the largest changes in
-                    percent. `currentPrice` and `status` are absent if the wine was deleted.
-                    `inSale` says that a planned or open sale event has the wine. The `outcome` is
-                    one of these:
+                    Kept and skipped products come first, followed by the largest percentage
+                    changes. `currentPrice` and `status` are absent if the wine was deleted.
+                    `inSale` is true if the product is in a scheduled or open sale event. The
+                    `outcome` is one of these:
 
-                    - `PLANNED`, `APPLIED` and `UNDONE`: the wine follows the change.
-                    - `UNCHANGED`: the change is too small for its rounding.
-                    - `TOO_LOW` and `TOO_HIGH`: the price would be zero or less, or more than a wine
-                      can cost.
-                    - `CHANGED_MEANWHILE`: the wine got another price or size, or was deleted,
-                      after the preview. The change has left it out.
-                    - `KEPT`: the same happened after the change, so the undo has left it out.
+                    - `PLANNED`, `APPLIED` and `UNDONE`: the line has the same status as the price
+                      change.
+                    - `UNCHANGED`: the change is lost in rounding.
+                    - `TOO_LOW` and `TOO_HIGH`: the price would be zero or less, or above the
+                      maximum.
+                    - `CHANGED_MEANWHILE`: skipped, because the product was repriced, resized or
+                      deleted after the preview.
+                    - `KEPT`: the same happened after the change, so the undo skipped it.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes("404 PRICE_CHANGE_NOT_FOUND")
@@ -154,16 +157,16 @@ class PriceChangeController {
         return queries.lines(one(id), paging);
     }
 
+    /// @param id the price change ID
     @Operation(
-            summary = "Apply the prices of a preview",
+            summary = "Apply a bulk price change",
             description =
                     """
-                    Each wine that still has the price and the size of the preview gets its new
-                    price, all at the same moment. A repeated call changes nothing, even after an
-                    undo.
+                    Atomically reprices every product whose price and size still match the preview.
+                    A retry has no effect, even after an undo.
 
-                    The prices take effect like that of `PATCH /api/products/{id}`. Orders and open
-                    sale events keep their prices, and a cut is shown with `priceBefore`.
+                    As with `PATCH /api/products/{id}`, orders and open sale events keep their
+                    prices, and `priceBefore` shows a price cut.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes("404 PRICE_CHANGE_NOT_FOUND")
@@ -173,14 +176,14 @@ class PriceChangeController {
         return one(id);
     }
 
+    /// @param id the price change ID
     @Operation(
-            summary = "Undo a change of many prices",
+            summary = "Undo a bulk price change",
             description =
                     """
-                    Each wine that still has the price that the change gave it, and the same size,
-                    gets its former price. The others are `KEPT`, and a further call tries only
-                    these again. The undone prices still count for `priceBefore`, because customers
-                    could buy at them.
+                    Restores the previous price of every product whose price and size are unchanged
+                    since. The rest are `KEPT`, and a retry attempts only those. Undone prices still
+                    count towards `priceBefore`, because customers could buy at them.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes({"404 PRICE_CHANGE_NOT_FOUND", "409 PRICE_CHANGE_NOT_APPLIED"})
@@ -196,6 +199,10 @@ class PriceChangeController {
         return change;
     }
 
+    /// A request to preview a bulk price change.
+    ///
+    /// @param ids the product IDs
+    /// @param rule the pricing rule
     record NewPriceChange(
             @NotNull @Size(min = 1, max = WINES_MAX) List<@NotNull UUID> ids,
             @NotNull @Valid PriceRule rule)

@@ -5,12 +5,18 @@ import com.winemall.contracts.ProductId;
 import com.winemall.product.catalogue.WineStatus;
 import org.jspecify.annotations.Nullable;
 
-/// What a price change does to one wine. Prices are in minor units.
+/// The effect of a bulk price change on one product.
 ///
-/// @param title as it was at the time of the preview, like `oldPrice`
-/// @param newPrice null if the rule gives the wine no other price
-/// @param currentPrice null if the wine was deleted, like `status`
-/// @param inSale whether a planned or open sale has the wine now
+/// @param productId the product ID
+/// @param title the product title at preview time
+/// @param oldPrice the price at preview time, in minor units of the shop's currency
+/// @param newPrice the new price, in minor units of the shop's currency; absent if the rule yields
+///   none
+/// @param outcome the result for this product
+/// @param currentPrice the current price, in minor units of the shop's currency; absent if the
+///   product was deleted
+/// @param status the product status; absent if the product was deleted
+/// @param inSale whether the product is in a scheduled or open sale
 record PriceChangeLine(
         ProductId productId,
         LocalizedText title,

@@ -17,13 +17,15 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// How a new price follows from an old one. Amounts are in minor units.
+/// The rule that calculates new prices from old ones.
 ///
-/// @param percent negative to lower prices
-/// @param amount instead of `percent`; negative to lower prices
-/// @param perBottle whether a case changes by `amount` for each of its bottles; if absent, true
-/// @param roundTo new prices are multiples of this, plus `ending`; if absent, 1
-/// @param ending such as 90, with a `roundTo` of 100, for prices like 24.90; if absent, 0
+/// @param percent the change in percent; negative to lower prices
+/// @param amount the fixed change to use instead of `percent`, in minor units of the shop's
+///   currency; negative to lower prices
+/// @param perBottle whether `amount` applies to each bottle in a case; defaults to true
+/// @param roundTo the rounding increment, in minor units of the shop's currency; defaults to 1
+/// @param ending the price ending, in minor units: 90 with a `roundTo` of 100 gives prices such as
+///   24.90; defaults to 0
 record PriceRule(
         @Nullable @DecimalMin("-99.99") @DecimalMax("1000") @Digits(integer = 4, fraction = 2)
                 BigDecimal percent,
@@ -92,6 +94,6 @@ record PriceRule(
         return requireNonNullElse(ending, 0L);
     }
 
-    /// @param newPrice only if the outcome is `PLANNED`
+    /// @param newPrice the new price in minor units, present only if the outcome is `PLANNED`
     record Result(Outcome outcome, @Nullable Long newPrice) {}
 }

@@ -28,18 +28,18 @@ class DeliveryController {
     }
 
     @Operation(
-            summary = "Receive the supplier's signed report of a delivery",
+            summary = "Receive a supplier delivery",
             description =
                     """
                     Each `deliveryId` is counted only once. The quantity is 1 to 1,000,000.
 
-                    The request has no token, but the headers of [Standard
+                    The request is authenticated by the headers of [Standard
                     Webhooks](https://www.standardwebhooks.com): `webhook-id`, `webhook-timestamp`
-                    and `webhook-signature`. The timestamp is in seconds, and may be at most 5
-                    minutes off. The signature is `v1,` followed by the base64 of the HMAC-SHA256
-                    over `id.timestamp.body`, and several signatures can be separated by spaces. The
-                    key is the base64 text after `whsec_` in the secret. A missing header and a
-                    timestamp out of range get `BAD_SIGNATURE`, too.
+                    and `webhook-signature`. The timestamp is in seconds, with a tolerance of 5
+                    minutes. The signature is `v1,` followed by the base64 of the HMAC-SHA256 over
+                    `id.timestamp.body`, and several signatures can be separated by spaces. The key
+                    is the base64 text after `whsec_` in the secret. A missing header or
+                    out-of-range timestamp also returns `BAD_SIGNATURE`.
                     """)
     @PermitAll
     @ProblemCodes({"401 BAD_SIGNATURE", "404 PRODUCT_NOT_FOUND"})
@@ -52,7 +52,11 @@ class DeliveryController {
         };
     }
 
-    /// @param deliveryId given by the supplier; the same id again has no effect
+    /// A supplier's delivery notification.
+    ///
+    /// @param deliveryId the supplier's delivery ID; duplicates are ignored
+    /// @param productId the product ID
+    /// @param quantity the number of units delivered
     record DeliveryNotice(
             @NotBlank @Size(max = 200) String deliveryId,
             @NotNull ProductId productId,

@@ -5,10 +5,16 @@ import com.winemall.contracts.ReplenishmentId;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// A request for more of a product.
+/// A replenishment request to the supplier.
 ///
-/// @param attempts calls made to the supplier
-/// @param lastError of the last failed call
+/// @param id the replenishment ID
+/// @param productId the product ID
+/// @param quantity the number of units requested
+/// @param status the replenishment status
+/// @param attempts the number of requests sent to the supplier
+/// @param lastError the error from the last failed attempt
+/// @param createdAt the creation time
+/// @param updatedAt the time of the last update
 public record Replenishment(
         ReplenishmentId id,
         ProductId productId,

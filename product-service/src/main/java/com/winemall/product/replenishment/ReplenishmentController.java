@@ -22,13 +22,11 @@ class ReplenishmentController {
         this.replenishments = replenishments;
     }
 
+    /// @param status the status to filter by
+    /// @param productId the product ID to filter by
     @Operation(
-            summary = "List the requests to the supplier",
-            description =
-                    """
-                    The newest request comes first. `attempts` counts the calls that were made to
-                    the supplier.
-                    """)
+            summary = "List replenishments",
+            description = "Returns replenishment requests to the supplier, newest first.")
     @RolesAllowed("CELLAR")
     @GetMapping("/api/replenishments")
     PageOf<Replenishment> list(

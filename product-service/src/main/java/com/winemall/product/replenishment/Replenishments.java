@@ -299,6 +299,6 @@ class Replenishments {
                 .update();
     }
 
-    /// @param title of the product
+    /// @param title the product title
     record Failure(LocalizedText title, int attempts, @Nullable String stockManagerEmail) {}
 }

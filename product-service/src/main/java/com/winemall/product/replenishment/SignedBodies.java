@@ -93,7 +93,7 @@ class SignedBodies extends RequestBodyAdviceAdapter {
         }
     }
 
-    /// @param secret key of the supplier's signatures: `whsec_` and the key in base64
+    /// @param secret the supplier's signing secret: `whsec_` followed by the base64 key
     @ConfigurationProperties("winemall.replenishment.deliveries")
     record DeliverySettings(@Nullable Secret secret) {}
 }

@@ -5,14 +5,16 @@ import com.winemall.contracts.LocalizedText;
 import com.winemall.product.vocabulary.Named;
 import java.util.List;
 
-/// The choices of a [Facet] that have wines.
+/// The values of a search facet that have matching products.
 ///
-/// @param total the number of such choices, including those that were left out of `content`
+/// @param content the facet values
+/// @param total the total number of values, including those omitted from `content`
 record Choices(List<Choice> content, int total) {
 
-    /// The filter accepts each of the names. A vintage and a size have the same number in all
-    /// languages.
+    /// A facet value. The filter accepts its name in any language; vintages and sizes are the same
+    /// in all languages.
     ///
-    /// @param wines how many wines the search finds with this choice
+    /// @param name the name in each language
+    /// @param wines the number of matching products
     record Choice(@JsonIgnore LocalizedText name, int wines) implements Named {}
 }

@@ -49,8 +49,8 @@ class Facets {
     /// Vintages begin with the youngest and sizes with the smallest. In the other facets, the
     /// choice with the most wines comes first.
     ///
-    /// @param selection made without the filter of this facet
-    /// @param part only choices with this text in one of their names are returned
+    /// @param selection the search query without this facet's filter
+    /// @param part the text that a value's name must contain
     Choices count(Facet facet, SearchSql selection, String part, int max) {
         var wanted = TermList.key(part);
         Predicate<String> isWanted =

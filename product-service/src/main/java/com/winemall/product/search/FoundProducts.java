@@ -6,9 +6,12 @@ import com.winemall.starter.web.PageOf;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A page of a search.
+/// One page of product search results.
 ///
-/// @param match how the words matched; absent if the search had no words
+/// @param content the products on this page
+/// @param page the pagination details
+/// @param match how the query matched: exactly, with typos (`NEAR`) or on only some words
+///   (`PARTIAL`); absent without search words
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record FoundProducts(List<Product> content, PageOf.Page page, Matches.@Nullable Kind match) {
 

@@ -3,7 +3,7 @@ package com.winemall.product.search;
 /// How well one product matches.
 ///
 /// @param distance a [Probe.Closeness#distance]
-/// @param points decide the rank among the products with the same distance
+/// @param points the score that ranks products with the same distance
 record Hit(int distance, int points) {
 
     /// Of two ways to find the same word, the better one counts.

@@ -10,8 +10,8 @@ import java.util.stream.IntStream;
 
 /// One way to look up a typed word.
 ///
-/// @param text what is compared, as [Comparison] says
-/// @param points for a product that this probe finds; the term's weight is added
+/// @param text the text to compare, as defined by [Comparison]
+/// @param points the score for a product that this probe finds; the term's weight is added
 record Probe(Comparison comparison, String text, Closeness closeness, int points) {
 
     enum Comparison {
@@ -60,7 +60,7 @@ record Probe(Comparison comparison, String text, Closeness closeness, int points
     /// An abbreviation is not looked for inside other words, or "nz" would find Franz. One of two
     /// letters does not count as the beginning of a word either.
     ///
-    /// @param word folded
+    /// @param word the folded word
     static List<Probe> ofWord(String word, boolean withSlips) {
         List<Probe> probes = new ArrayList<>(ofWhole(word, withSlips));
         if (!ABBREVIATIONS.containsKey(word)) {
@@ -77,7 +77,7 @@ record Probe(Comparison comparison, String text, Closeness closeness, int points
 
     /// Returns the probes for a word that may be a part of a name, or not yet fully typed.
     ///
-    /// @param word folded
+    /// @param word the folded word
     private static List<Probe> ofPart(String word) {
         List<Probe> probes = new ArrayList<>();
         probes.add(inside(word));

@@ -64,7 +64,7 @@ class ProductFinder {
 
     /// The details are read only for the products of the page.
     ///
-    /// @param forStaff see [ProductFilters#select]
+    /// @param forStaff whether the caller is staff; see [ProductFilters#select]
     FoundProducts find(ProductSearch search, boolean forStaff, Paging paging, Instant now) {
         var selection = filters.select(search, forStaff, null, now);
         Map<String, @Nullable Object> parameters = new HashMap<>(selection.parameters());

@@ -12,22 +12,26 @@ import org.jspecify.annotations.Nullable;
 
 /// Filters and order of a product search.
 ///
-/// @param q words to find, in English or Korean; see [TypedSearch] and [SearchIndex]
-/// @param partial true to settle for some of the words if no product has all
-/// @param country in any language, or its ISO 3166 code
-/// @param region in any language; it includes the regions that lie in it
-/// @param grape in any language; it includes its synonyms
-/// @param producer as a wine's `producer` or `producerKo`
-/// @param vintage a year, or `NV` for blends of several years
-/// @param minPrice in minor units
-/// @param maxPrice in minor units
-/// @param available true for products in stock, false for those that are not
-/// @param forSale false for products that were taken off sale, true for the others
-/// @param status if absent, `PUBLISHED`; only staff find wines in another status
-/// @param variantsOf a wine whose other sizes and vintages are wanted
-/// @param sort `name`, `nameKo`, `price`, `vintage`, `newest`, `featured` or `available`;
-///   descending with a leading `-` or a trailing `,desc`. If absent: the best match of `q` first,
-///   else by name
+/// @param q the search query
+/// @param partial whether to fall back to products that match only some words of `q`
+/// @param country the country name in any language, or its ISO 3166 code
+/// @param region the region in any language, including its subregions
+/// @param grape the grape variety in any language, including its synonyms
+/// @param producer the producer, as in a product's `producer` or `producerKo`
+/// @param vintage a year, or `NV` for non-vintage wines
+/// @param bottleMl the bottle size, in millilitres
+/// @param type the wine type
+/// @param minPrice the minimum price, in minor units of the shop's currency
+/// @param maxPrice the maximum price, in minor units of the shop's currency
+/// @param available true for products in stock, false for products out of stock
+/// @param forSale true for products on sale, false for products taken off sale
+/// @param status the statuses to include; defaults to `PUBLISHED`. Other statuses are visible only
+///   to staff
+/// @param featured true for featured products, false for the others
+/// @param variantsOf the ID of a product whose other sizes and vintages to return
+/// @param sort the sort key: `name`, `nameKo`, `price`, `vintage`, `newest`, `featured` or
+///   `available`. A leading `-` or trailing `,desc` reverses it. Defaults to relevance with `q`,
+///   otherwise to name
 record ProductSearch(
         @Nullable @Size(max = 200) String q,
         @Nullable Boolean partial,

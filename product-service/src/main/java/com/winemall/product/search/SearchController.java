@@ -28,50 +28,48 @@ class SearchController {
     }
 
     @Operation(
-            summary = "Search the wines",
+            summary = "Search products",
             description =
                     """
                     `country` is a country's name in English, Korean or French, or its ISO code.
                     `region` and `grape` can be in these languages too; a region also matches the
                     regions within it, and a grape also matches its synonyms. `producer` is a wine's
-                    `producer` or `producerKo`. `vintage` is a year, or `NV`. `status` lists
-                    statuses with commas, and is `PUBLISHED` by default; only staff find wines in
-                    another status. `variantsOf` is the id of a wine, and finds its other sizes and
-                    vintages: the wines with the same producer, name, type and region.
+                    `producer` or `producerKo`. `vintage` is a year, or `NV`. `status` is
+                    comma-separated and defaults to `PUBLISHED`; only staff find wines in another
+                    status. `variantsOf` is a product ID, and finds its other sizes and vintages:
+                    the wines with the same producer, name, type and region.
 
                     `sort` is `name`, `nameKo`, `price`, `vintage`, `newest`, `featured` (featured
                     wines first, then the newest) or `available` (fewest first). Put `-` before it
                     or `,desc` after it to reverse the order. Without `sort`, the best match comes
                     first.
 
-                    Each word of `q` has to match a wine's name, producer, region, country, type,
+                    Each word of `q` must match a wine's name, producer, region, country, type,
                     grapes, vintage, food pairings or critics, in English, Korean or French. If no
-                    wine matches, descriptions and tasting notes are searched too. Accents,
-                    capitals, punctuation, spaces and different Korean spellings of one sound (샤또,
-                    샤토) make no difference. A wine is also found by the larger regions that contain
-                    its own (Pauillac by `bordeaux`), by the synonyms of its grapes (Shiraz by
-                    `syrah`), and by usual abbreviations such as `cab sav`, `CdP`, `NZ`, `St` and
-                    `GSM`. These phrases in `q` are filters:
+                    wine matches, descriptions and tasting notes are searched too. Accents, case,
+                    punctuation, spaces and different Korean spellings of one sound (샤또, 샤토) are
+                    ignored. A wine is also found by its parent regions (Pauillac by `bordeaux`), by
+                    the synonyms of its grapes (Shiraz by `syrah`), and by common abbreviations such
+                    as `cab sav`, `CdP`, `NZ`, `St` and `GSM`. These phrases in `q` are filters:
 
-                    - A price: `under 30`, `up to €29.99`, `over 50k`, `between 20 and 50`,
-                      `5만원 이하`, `3만원대`, `3~5만원`. An amount is in the major unit of the shop's
-                      currency, whichever currency it names. A bare number from 1900 to 2099 is a
-                      year.
+                    - A price: `under 30`, `up to €29.99`, `over 50k`, `between 20 and 50`, `5만원
+                      이하`, `3만원대`, `3~5만원`. An amount is in the major unit of the shop's currency,
+                      whichever currency it names. A bare number from 1900 to 2099 is a year.
                     - A size: `1.5L`, `375ml`, `75cl`, `6x750ml`.
-                    - A blend of several years: `NV`, `non-vintage`, `논빈티지`.
-                    - At least this score out of 100: `95+`, `95 points`, `95점 이상`.
+                    - Non-vintage: `NV`, `non-vintage`, `논빈티지`.
+                    - A minimum score out of 100: `95+`, `95 points`, `95점 이상`.
 
-                    The field `match` of the page says how the wines were found:
+                    The response's `match` field gives the match type:
 
                     - `EXACT`: the wines match as described above, or nothing was found.
-                    - `NEAR`: no wine has the words as typed. These wines match with one wrong
-                      letter in a word, or two in a long word. Numbers have to match exactly.
+                    - `NEAR`: no wine has the words as typed. These wines match with one typo in a
+                      word, or two in a long word. Numbers must match exactly.
                     - `PARTIAL`: no wine has all the words, and these wines have the rarest of them.
-                      This needs `partial=true`.
+                      Requires `partial=true`.
 
                     For staff, `q` also finds the wines with that `sku` or `barcode`, which come
                     first. If no wine has the words, it finds those whose `sku` contains `q`. With
-                    `Accept: text/csv`, staff get a file of all wines.
+                    `Accept: text/csv`, staff can export all products.
                     """)
     @PermitAll
     @GetMapping(produces = MediaType.APPLICATION_JSON_VALUE)

@@ -37,10 +37,10 @@ class SearchIndex {
 
     /// Tries the cheaper and stricter ways first.
     ///
-    /// @param words of [SearchText#words], at least one
+    /// @param words the words from [SearchText#words], at least one
     /// @param partial whether to settle for some of the words if no product has all
-    /// @param statuses of the products to look at. An exact match in another status must not hide
-    ///   the near ones
+    /// @param statuses the statuses of the products to look at. An exact match in another status
+    ///   must not hide the near ones
     Matches find(List<String> words, boolean partial, String[] statuses) {
         var exact = withAll(words, false, statuses);
         if (!exact.isEmpty()) {

@@ -58,16 +58,13 @@ class TermController {
     }
 
     @Operation(
-            summary = "List the choices of a filter, with the numbers of their wines",
+            summary = "List facet values",
             description =
                     """
-                    The call takes the filters of `GET /api/products`, and `of` names the filter
-                    whose choices are wanted. `wines` is the number of wines that the search finds
-                    if that filter is set to `en` or `ko`; choices without wines are left out.
-                    `find` keeps the choices that have this text in a name. `content` has the first
-                    `size` of them (20 by default, at most 100). Vintages are sorted with the
-                    youngest first, sizes with the smallest first, and all other choices with the
-                    most wines first.
+                    Returns the values of the facet named in `of`, with product counts. Accepts the
+                    filters of `GET /api/products`. `wines` is the number of results when the facet
+                    is set to that value; values without results are omitted. Vintages are sorted
+                    newest first, sizes smallest first, and other facets by descending count.
                     """)
     @PermitAll
     @GetMapping("/facets")
@@ -83,8 +80,12 @@ class TermController {
     }
 
     @Operation(
-            summary = "List the translated countries, regions, grapes, foods and critics",
-            description = "The lists include the merchant's own terms.")
+            summary = "List vocabulary terms",
+            description =
+                    """
+                    Returns translated countries, regions, grapes, foods and critics, including
+                    custom terms.
+                    """)
     @PermitAll
     @GetMapping("/terms")
     Terms terms() {
@@ -99,8 +100,8 @@ class TermController {
 
     /// The countries that the shop has wines from.
     @Operation(
-            summary = "List the countries that the shop has wines from",
-            description = "Only published wines count.")
+            summary = "List product countries",
+            description = "Returns the countries of origin of published products.")
     @PermitAll
     @GetMapping("/countries")
     List<Term> countries() {
@@ -113,11 +114,11 @@ class TermController {
     }
 
     @Operation(
-            summary = "Suggest terms and wines for the beginning of a search",
+            summary = "Autocomplete a search",
             description =
                     """
-                    `terms` has up to 3 grapes, regions, countries and foods of the shop's wines
-                    that begin with `q`, and `wines` has the 5 best matches.
+                    Returns up to 3 grapes, regions, countries and foods from the catalogue that
+                    start with `q`, and the 5 best-matching products.
                     """)
     @PermitAll
     @GetMapping("/suggestions")
@@ -149,16 +150,24 @@ class TermController {
         return SearchText.joined(term.en());
     }
 
-    /// @param of the filter whose choices are wanted; its own parameter in the search is ignored
-    /// @param find a part of a choice's name, in any language
-    /// @param size the most choices to return; if absent, 20
+    /// @param of the facet to list
+    /// @param find the text that a value's name must contain
+    /// @param size the maximum number of values, at most 100; defaults to 20
     record Counted(
             @NotNull Facet of,
             @Nullable @Size(max = 100) String find,
             @Nullable @Min(1) @Max(Paging.SIZE_MAX) Integer size) {}
 
+    /// @param q the search text typed so far
     record Typed(@NotNull @Size(max = 200) String q) {}
 
+    /// The translated wine vocabulary.
+    ///
+    /// @param countries the countries
+    /// @param regions the wine regions
+    /// @param grapes the grape varieties
+    /// @param foods the foods for pairings
+    /// @param critics the critics and publications
     record Terms(
             List<Term> countries,
             List<Term> regions,
@@ -166,6 +175,9 @@ class TermController {
             List<Term> foods,
             List<Term> critics) {}
 
-    /// @param terms grapes, regions, countries and foods of the shop's wines that begin as typed
+    /// Autocomplete suggestions for a search.
+    ///
+    /// @param terms the catalogue's grapes, regions, countries and foods that start with the query
+    /// @param wines the best-matching products
     record Suggestions(List<Term> terms, List<Product> wines) {}
 }

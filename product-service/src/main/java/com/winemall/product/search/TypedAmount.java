@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 /// It always counts in the shop's currency, whichever currency it names.
 ///
 /// @param count the number before the multiplier
-/// @param multiplier 1,000 for `k` and 천, 10,000 for 만, and otherwise 1
+/// @param multiplier the scale factor: 1,000 for `k` and 천, 10,000 for 만, and otherwise 1
 record TypedAmount(BigDecimal count, int multiplier, boolean hasCurrency) {
 
     /// A number with marks between its thousands, or with one or two decimals.
@@ -30,7 +30,7 @@ record TypedAmount(BigDecimal count, int multiplier, boolean hasCurrency) {
     private static final Pattern THOUSANDS_MARK = Pattern.compile("[.,](?=\\d{3})");
     private static final Pattern THOUSANDS = Pattern.compile("천|k\\b");
 
-    /// @param text matches [#PATTERN]
+    /// @param text a string that matches [#PATTERN]
     static TypedAmount of(String text) {
         boolean hasCurrency = ANY_CURRENCY.matcher(text).find();
         int tenThousand = text.indexOf('만');
@@ -48,7 +48,7 @@ record TypedAmount(BigDecimal count, int multiplier, boolean hasCurrency) {
         return ANY_NUMBER.matcher(text).results().findFirst().map(found -> number(found.group()));
     }
 
-    /// @param text matches [#NUMBER]
+    /// @param text a string that matches [#NUMBER]
     static BigDecimal number(String text) {
         return new BigDecimal(THOUSANDS_MARK.matcher(text).replaceAll("").replace(',', '.'));
     }

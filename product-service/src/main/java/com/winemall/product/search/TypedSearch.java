@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// What was typed into the search field: conditions such as "under 30", "1.5L", "NV" and "95
 /// points", with the words of `messages/wine-search.properties`, and the remaining words.
 ///
-/// @param words folded, for [SearchIndex]
+/// @param words the folded words, for [SearchIndex]
 record TypedSearch(List<String> words, List<Condition> conditions) {
 
     sealed interface Condition {}
@@ -29,7 +29,7 @@ record TypedSearch(List<String> words, List<Condition> conditions) {
     /// Both limits are included, and are in minor units.
     record PriceRange(long min, long max) implements Condition {}
 
-    /// @param bottles null for any number of bottles in a pack
+    /// @param bottles the pack size, or null for any
     record BottleSize(int ml, @Nullable Integer bottles) implements Condition {}
 
     record NonVintage() implements Condition {}

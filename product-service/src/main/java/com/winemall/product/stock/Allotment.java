@@ -24,7 +24,7 @@ public record Allotment(SaleId saleId, CommandId commandId, State state) {
     /// reply, even after the sale has ended. Any other command is told how many units the sale has,
     /// or is rejected if the sale has ended.
     ///
-    /// @param wine null if there is no such product
+    /// @param wine the product's stock, or null if there is no such product
     AllotmentReply answer(AllotStock asked, @Nullable Stock wine) {
         return switch (state) {
             case State.Open(var units, _) -> allotted(asked, units, wine);
@@ -70,14 +70,15 @@ public record Allotment(SaleId saleId, CommandId commandId, State state) {
     }
 
     /// @param quantity all units, including those that orders have taken
-    /// @param price of one unit in minor units
-    /// @param givenBack units that the sale has returned to the stock while it was open; they are
-    ///   not in `quantity`
-    /// @param writtenOff units that were written off while it was open; they are not in `quantity`
+    /// @param price the unit price, in minor units
+    /// @param givenBack the number of units that the sale has returned to the stock while it was
+    ///   open; they are not in `quantity`
+    /// @param writtenOff the number of units that were written off while it was open; they are not
+    ///   in `quantity`
     /// @param writtenOffElsewhere further units that were written off when the counter had just
     ///   taken the sale's rest, and were taken from other claims instead. The sale no longer counts
     ///   on them, so it gives up as many of the units that come back to it
-    /// @param taken units that were sold at the counter; they are not in `quantity`
+    /// @param taken the number of units that were sold at the counter; they are not in `quantity`
     public record Units(
             ProductId productId,
             int quantity,
@@ -141,7 +142,7 @@ public record Allotment(SaleId saleId, CommandId commandId, State state) {
                     next);
         }
 
-        /// @param newlyBooked written-off units that enter the ledger now
+        /// @param newlyBooked the number of written-off units that enter the ledger now
         Units without(int back, int lost, int newlyBooked) {
             return new Units(
                     productId,
@@ -159,19 +160,19 @@ public record Allotment(SaleId saleId, CommandId commandId, State state) {
 
         /// The sale's orders take units from the allotment.
         ///
-        /// @param rest units that no order has taken. They are held without an expiry, because the
-        ///   sale returns them when it ends
+        /// @param rest the number of units that no order has taken. They are held without an
+        ///   expiry, because the sale returns them when it ends
         record Open(Units units, int rest) implements State {}
 
         /// The sale has ended.
         ///
-        /// @param rest units that went back to the stock
+        /// @param rest the number of units that went back to the stock
         record Returned(Units units, int rest) implements State {}
 
         /// There were too few units. The refusal is stored, so that a repeated command gets the
         /// same answer.
         ///
-        /// @param available units that a new order could have had at that moment
+        /// @param available the number of units that a new order could have had at that moment
         record Refused(int requested, int available) implements State {}
 
         /// The sale ended before it requested units. This is stored, so that a late request is

@@ -24,13 +24,13 @@ public class CorrectStockHandler {
         this.ids = ids;
     }
 
-    /// @param quantity negative to write units off
+    /// @param quantity the change in units; negative to write units off
     /// @return false if too few units are free
     public boolean handle(ProductId productId, int quantity, String reason, String by) {
         return handle(productId, quantity, reason, by, ids.next().toString());
     }
 
-    /// @param reference of the movement, which the caller knows to be new
+    /// @param reference the stock movement reference, which the caller guarantees is new
     public boolean handle(
             ProductId productId, int quantity, String reason, String by, String reference) {
         boolean isCorrected =

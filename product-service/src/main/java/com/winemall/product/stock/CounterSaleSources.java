@@ -5,12 +5,14 @@ import com.winemall.contracts.SaleId;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.List;
 
-/// Where the units of a sale at the counter come from.
+/// The sources of the units sold at the point of sale (POS).
 ///
-/// @param free units that no order and no sale had
-/// @param unpaidOrders these orders end
-/// @param paidOrders these orders are short, until staff decide
-/// @param unknown units that the books did not have; they are booked as found
+/// @param free the number of units taken from unreserved stock
+/// @param sales the units taken from releases and allocations
+/// @param unpaidOrders the units taken from unpaid orders, which are cancelled
+/// @param paidOrders the units taken from paid orders, which remain short until staff resolve them
+/// @param unknown the number of units missing from the inventory records, which are recorded as
+///   found
 @Schema(name = "Taking")
 public record CounterSaleSources(
         int free,
@@ -32,8 +34,16 @@ public record CounterSaleSources(
         return new CounterSaleSources(free, offers, unpaidOrders, paidOrders, unknown);
     }
 
-    /// @param promised whether the units were in the shares of an allocation's list
+    /// The units taken from a release or allocation.
+    ///
+    /// @param eventId the sale ID
+    /// @param quantity the number of units taken
+    /// @param promised whether the units were assigned to customers on an allocation list
     public record FromSale(SaleId eventId, int quantity, boolean promised) {}
 
+    /// The units taken from an order.
+    ///
+    /// @param orderId the order ID
+    /// @param quantity the number of units taken
     public record FromOrder(OrderId orderId, int quantity) {}
 }

@@ -7,7 +7,7 @@ import java.util.List;
 /// The units of a product that paid orders lack, because they were sold at the counter.
 ///
 /// @param orders the orders that are short, the newest first
-/// @param version grows with each change
+/// @param version the version, which increases with each change
 public record Deficit(int units, List<OrderId> orders, long version) {
 
     static final Deficit NONE = new Deficit(0, List.of(), 0);

@@ -8,9 +8,9 @@ import com.winemall.contracts.reply.AllotmentReply.StockEarmarked;
 /// Units that are set aside for a sale and not in its allotment yet. They count as held.
 ///
 /// @param commandId the `EarmarkStock` that it answers
-/// @param version of the sale's plan
+/// @param version the version of the sale's plan
 /// @param wanted the units that the sale asks for; 0 once it has its allotment
-/// @param units set aside so far; may exceed `wanted` if more were received for the sale
+/// @param units the units set aside so far; may exceed `wanted` if more were received for the sale
 /// @param behind a sequence in the product's backorder queue. Orders up to it came before the sale,
 ///   and get units first
 public record Earmark(

@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param commandId the `ReserveStock` it answers, or the command that released the order's stock
 ///   if that arrived first
-/// @param customerId absent if the releasing command arrived first
+/// @param customerId the customer ID; absent if the releasing command arrived first
 /// @param saleId the sale that the units belong to
-/// @param title of the product when it was reserved; absent if there is no such product
-/// @param unitPrice in minor units, when it was reserved
+/// @param title the title of the product when it was reserved; absent if there is no such product
+/// @param unitPrice the unit price at reservation time, in minor units
 /// @param isBackorder whether the order is or was backordered
 public record Hold(
         OrderId orderId,
@@ -81,9 +81,9 @@ public record Hold(
 
         /// The order is backordered and has no units yet.
         ///
-        /// @param sequence grows along the backorder queue; not the position, because orders leave
-        ///   the queue
-        /// @param position from 1, as the customer was last told
+        /// @param sequence the sort key in the backorder queue; not the position, because orders
+        ///   leave the queue
+        /// @param position the one-based position last reported to the customer
         /// @param holdWhenServed how long the units are held once they are there
         record Waiting(long sequence, int position, Instant waitUntil, Duration holdWhenServed)
                 implements State {}
@@ -91,14 +91,15 @@ public record Hold(
         /// There were too few units. The refusal is stored, so that a repeated command gets the
         /// same answer.
         ///
-        /// @param available units that a new order could have had at that moment
+        /// @param available the number of units that a new order could have had at that moment
         record Refused(CancelReason reason, int available) implements State {}
 
         /// The order is paid and the units have left the stock.
         ///
         /// @param heldUntil when the hold would have expired
-        /// @param givenBack units that the order gave up and that are for sale again
-        /// @param writtenOff units that the order gave up and that cannot be sold again
+        /// @param givenBack the number of units that the order gave up and that are for sale again
+        /// @param writtenOff the number of units that the order gave up and that cannot be sold
+        ///   again
         record Committed(Instant heldUntil, int givenBack, int writtenOff) implements State {
 
             /// Applies a reduction. The units that the order keeps only ever fall, and those that
@@ -123,7 +124,7 @@ public record Hold(
 
         /// The order was paid, then ended, and the units came back.
         ///
-        /// @param writtenOff units that did not come back
+        /// @param writtenOff the number of units that did not come back
         record Returned(int writtenOff) implements State {}
     }
 }

@@ -18,14 +18,14 @@ public interface OpenOrders {
 
     /// Ignores progress that is older than what is stored.
     ///
-    /// @param progress at most one of each order
+    /// @param progress the updates, at most one per order
     void store(Collection<Progress> progress);
 
     /// Stores the progress whatever the version of the stored one is.
     void replace(Progress progress);
 
-    /// @param version of the order
-    /// @param sent or collected; false if the shipment was withdrawn
-    /// @param sentAt null if the order was not sent, or the time is not known
+    /// @param version the order version
+    /// @param sent whether the order was shipped or collected; false if the shipment was withdrawn
+    /// @param sentAt the shipping time; null if the order was not sent, or the time is not known
     record Progress(OrderId orderId, long version, boolean sent, @Nullable Instant sentAt) {}
 }

@@ -4,5 +4,5 @@ import com.winemall.contracts.ProductId;
 
 /// A product that runs low.
 ///
-/// @param quantity to order from the supplier
+/// @param quantity the number of units to order from the supplier
 public record ReorderNeed(ProductId productId, int quantity) {}

@@ -27,8 +27,8 @@ final class ReservationReplies {
 
     private ReservationReplies() {}
 
-    /// @param holds of the order
-    /// @param stocks of their products, for the pack sizes
+    /// @param holds the order's holds
+    /// @param stocks the stock of their products, for the pack sizes
     static StockReply of(
             CommandId commandId,
             OrderId orderId,

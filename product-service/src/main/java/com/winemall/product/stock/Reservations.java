@@ -10,8 +10,11 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// Gives an order the units of all its lines, or of none. They come from the stock, or from the
-/// allotments of the items of the order's offer.
+/// Reserves stock for all lines of an order or for none. Units come from general stock, or from the
+/// allotments of the order's offer.
+///
+/// Not thread-safe. The caller's transaction holds the stock's row locks, which prevents
+/// overselling.
 final class Reservations {
 
     private final Instant now;
@@ -27,7 +30,8 @@ final class Reservations {
         this.holds = holds;
     }
 
-    /// A repeated command gets the same answer.
+    /// Idempotent: the reply is derived from the order's holds, so a duplicate command reserves
+    /// nothing more.
     StockReply reserve(ReserveStock command) {
         if (holds.of(command.orderId()).isEmpty()) {
             decide(command);
@@ -82,7 +86,7 @@ final class Reservations {
         });
     }
 
-    /// @return the price of one unit
+    /// @return the unit price, in minor units
     private long take(ReserveStock command, Stock stock, int quantity) {
         var sale = command.saleOf(stock.productId());
         if (sale != null) {
@@ -96,7 +100,7 @@ final class Reservations {
                 .orElse(stock.price());
     }
 
-    /// Units that this order can have from the stock or from its sale.
+    /// Returns the units available to this order, from general stock or from its sale.
     private int available(ReserveStock command, ProductId productId) {
         var sale = command.saleOf(productId);
         return sale == null ? stock(productId).unclaimed() : allotments.left(sale, productId);

@@ -20,7 +20,7 @@ public class ReviewStockHandler {
 
     /// Reviews several products at once. All of them must exist.
     ///
-    /// @param forSale for each product, whether new orders are taken from now on
+    /// @param forSale whether each product accepts new orders from now on
     public void handleAll(Map<ProductId, Boolean> forSale) {
         if (forSale.isEmpty()) {
             return;

@@ -29,7 +29,7 @@ public class SellAtCounterHandler {
         this.clock = clock;
     }
 
-    /// @param reference of the sale; the same one again takes nothing
+    /// @param reference the POS sale's reference; duplicates are ignored
     public Optional<CounterSaleSources> handle(ProductId productId, int units, String reference) {
         return take(new StockMovement(productId, StockMovement.Kind.COUNTER, -units, reference));
     }

@@ -115,7 +115,7 @@ final class Shortages {
 
     /// Spreads missing units over the paid orders.
     ///
-    /// @param earlier units that these orders lack already
+    /// @param earlier the number of units that these orders lack already
     private List<FromOrder> lacking(Stock stock, int earlier, int units) {
         List<FromOrder> orders = new ArrayList<>();
         int start = 0;

@@ -40,11 +40,12 @@ public final class Stock {
 
     /// @param waiting all orders in the backorder queue, of which perhaps only the first few are
     ///   loaded
-    /// @param openUnits units that were free when the backorder queue began and are still for sale
+    /// @param openUnits the number of units that were free when the backorder queue began and are
+    ///   still for sale
     /// @param forSale whether new orders are taken
-    /// @param lastSequence of the order that joined the backorder queue last
-    /// @param version of the product's last event; 0 if there was none
-    /// @param reorder absent if the product is never reordered
+    /// @param lastSequence the sequence number of the order that joined the backorder queue last
+    /// @param version the version of the product's last event; 0 if there was none
+    /// @param reorder the reorder policy; absent if the product is never reordered
     public Stock(
             ProductId productId,
             LocalizedText title,

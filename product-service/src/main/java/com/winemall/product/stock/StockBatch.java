@@ -62,10 +62,10 @@ public final class StockBatch {
     private final List<StockMovement> movements = new ArrayList<>();
 
     /// @param now the time of all changes
-    /// @param stocks locked by the caller
-    /// @param allotments of the sales of this batch and of its holds
-    /// @param earmarks of these products
-    /// @param holds of the orders of this batch
+    /// @param stocks the stock rows, locked by the caller
+    /// @param allotments the allotments of the sales of this batch and of its holds
+    /// @param earmarks the earmarks of these products
+    /// @param holds the holds of the orders of this batch
     /// @param expired holds that have just ended and whose units come back
     public StockBatch(
             Instant now,
@@ -158,7 +158,7 @@ public final class StockBatch {
 
     /// Adds received units and fills the backorders first.
     ///
-    /// @param reference of the receipt, which the caller knows to be new
+    /// @param reference the stock movement reference, which the caller guarantees is new
     public void receive(ProductId productId, int quantity, String reference) {
         var stock = stock(productId);
         stock.receive(quantity);
@@ -169,7 +169,7 @@ public final class StockBatch {
 
     /// Adds received units that are meant for a sale.
     ///
-    /// @param reference of the receipt, which the caller knows to be new
+    /// @param reference the stock movement reference, which the caller guarantees is new
     /// @return false if the sale is not planned or open with this product; nothing has changed then
     public boolean receiveFor(SaleId saleId, ProductId productId, int quantity, String reference) {
         if (!saleStock.sells(saleId, productId)) {
@@ -186,7 +186,7 @@ public final class StockBatch {
 
     /// Adds units that were found, or writes off free ones if the quantity is negative.
     ///
-    /// @param reference unique for the correction
+    /// @param reference the correction's unique reference
     /// @return false if too few units are free; nothing has changed then
     public boolean correct(ProductId productId, int quantity, String reason, String reference) {
         var stock = stock(productId);
@@ -202,7 +202,7 @@ public final class StockBatch {
 
     /// Records a sale at the counter. The batch must have all claims to the product's units.
     ///
-    /// @param reference of the sale, which the caller knows to be new
+    /// @param reference the stock movement reference, which the caller guarantees is new
     public CounterSaleSources sellAtCounter(ProductId productId, int units, String reference) {
         return take(new StockMovement(productId, StockMovement.Kind.COUNTER, -units, reference));
     }
@@ -211,7 +211,7 @@ public final class StockBatch {
     /// that were booked as found, so that voiding a mistyped sale does not add bottles (ADR 88).
     ///
     /// @param found units that recent sales have booked as found, and that are not undone
-    /// @param reference of the report, which the caller knows to be new
+    /// @param reference the stock movement reference, which the caller guarantees is new
     public void returnToCounter(ProductId productId, int units, int found, String reference) {
         var stock = stock(productId);
         int undone = Math.clamp(found, 0, units);

@@ -5,9 +5,9 @@ import org.jspecify.annotations.Nullable;
 
 /// A change of the units on hand.
 ///
-/// @param quantity negative when units were sold or written off
-/// @param reference unique for a product and kind
-/// @param reason of a correction
+/// @param quantity the change in units; negative when units were sold or written off
+/// @param reference the reference, unique for a product and kind
+/// @param reason the reason for a correction
 public record StockMovement(
         ProductId productId, Kind kind, int quantity, String reference, @Nullable String reason) {
 

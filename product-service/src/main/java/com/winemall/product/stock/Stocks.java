@@ -44,13 +44,13 @@ public interface Stocks {
     /// Stores and returns the positions of backorders that have moved up.
     List<Hold> updatePositions(int max);
 
-    /// @param soon holds that expire until then count as expiring
+    /// @param soon the time up to which holds count as expiring
     Holds holds(Instant now, Instant soon);
 
-    /// @param held holds that have units
-    /// @param expiring of these, those that expire soon
-    /// @param overdue of these, those that have expired and were not ended
-    /// @param waiting backorders
+    /// @param held the number of holds that have units
+    /// @param expiring how many of those expire soon
+    /// @param overdue how many of those have expired without being released
+    /// @param waiting the number of backorders
     /// @param waitingSince when the first of them joined
     record Holds(
             long held, long expiring, long overdue, long waiting, @Nullable Instant waitingSince) {}

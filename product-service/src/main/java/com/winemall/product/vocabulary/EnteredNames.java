@@ -37,7 +37,7 @@ public class EnteredNames {
 
     /// Returns the elements of [TermKind#enteredSql] that pass the test, as an SQL parameter.
     ///
-    /// @param test gets each name without blanks around it
+    /// @param test the predicate applied to each trimmed name
     public String[] matching(TermKind kind, Predicate<String> test) {
         return counted(kind).keySet().stream()
                 .filter(name -> test.test(name.strip()))

@@ -17,11 +17,13 @@ public interface Named {
     @JsonIgnore
     LocalizedText name();
 
+    /// The name in English.
     @JsonProperty(required = true)
     default String en() {
         return name().en();
     }
 
+    /// The name in Korean.
     @JsonProperty(required = true)
     default String ko() {
         return name().ko();

@@ -15,11 +15,14 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// The request to save an [OwnTerm]. Names have no commas, because those separate the names in a
-/// wine's region and in the console's fields.
+/// A request to save a custom term. Names cannot contain commas, which are used as separators.
 ///
-/// @param under the name of a listed term, in any language
-/// @param further the remaining fields, among which are the names in further languages
+/// @param kind the term type
+/// @param en the name in English
+/// @param ko the name in Korean
+/// @param others the aliases accepted in input and search
+/// @param under the name of an existing parent term, in any language
+/// @param further the remaining fields, including the names in additional languages
 record NewTerm(
         @NotNull TermKind kind,
         @NotBlank @Size(max = 60) @Pattern(regexp = NewTerm.NAME, message = NewTerm.RULE) String en,

@@ -6,12 +6,13 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// A term that the merchant has added. If a built-in term has the same English name, this one
-/// replaces it.
+/// A custom vocabulary term. It overrides any built-in term with the same English name.
 ///
-/// @param others further names and spellings, by which it is entered and found
-/// @param under the larger region that a region lies in, or the usual name of a grape for which
-///   this is a synonym
+/// @param id the term ID
+/// @param kind the term type
+/// @param name the name in each language
+/// @param others the aliases accepted in input and search
+/// @param under the parent term, such as the enclosing region or a grape's canonical name
 record OwnTerm(
         UUID id,
         TermKind kind,

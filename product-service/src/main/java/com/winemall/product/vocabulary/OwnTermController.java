@@ -38,8 +38,8 @@ class OwnTermController {
     }
 
     @Operation(
-            summary = "List the merchant's own terms",
-            description = "These terms add to the built-in ones, or replace them.")
+            summary = "List custom terms",
+            description = "Custom terms extend or override the built-in vocabulary.")
     @RolesAllowed("ADMIN")
     @GetMapping("/own")
     PageOf<OwnTerm> list(@Valid Paging paging) {
@@ -47,15 +47,14 @@ class OwnTermController {
     }
 
     @Operation(
-            summary = "Add a term, or change its translation",
+            summary = "Create or update a custom term",
             description =
                     """
-                    The term replaces any term, whether the merchant's or built in, that has the
-                    same kind and English name. `others` are further spellings. `under` names a
-                    listed term: the larger region, the kind of food, or the usual name of the same
-                    grape or critic. The answer is 400 if `en` or `ko` is the name of another term.
-                    Wines and filters use the term within a second, and searches with `q` use it
-                    after some seconds.
+                    Replaces any custom or built-in term with the same kind and English name.
+                    `under` names an existing term: the parent region, the food category, or the
+                    canonical name of a grape or critic. Returns 400 if `en` or `ko` is another
+                    term's name. Products and filters reflect the term within a second, and text
+                    search after a few seconds.
                     """)
     @RolesAllowed("ADMIN")
     @PutMapping("/own")
@@ -69,9 +68,8 @@ class OwnTermController {
         };
     }
 
-    @Operation(
-            summary = "Delete one of the merchant's own terms",
-            description = "The call can be repeated.")
+    /// @param id the term ID
+    @Operation(summary = "Delete a custom term", description = "This endpoint is idempotent.")
     @RolesAllowed("ADMIN")
     @DeleteMapping("/own/{id}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
@@ -82,8 +80,8 @@ class OwnTermController {
 
     /// The names that most wines have come first.
     @Operation(
-            summary = "List the names in wines that are not translated",
-            description = "The most frequent name comes first.")
+            summary = "List untranslated terms",
+            description = "Returns untranslated names used by products, most frequent first.")
     @RolesAllowed("ADMIN")
     @GetMapping("/missing")
     PageOf<MissingTerm> missing(@Valid Paging paging) {
@@ -114,6 +112,10 @@ class OwnTermController {
                 all.size());
     }
 
-    /// @param wines the number of wines that have the name
+    /// An untranslated name used by products.
+    ///
+    /// @param kind the term type
+    /// @param name the untranslated name
+    /// @param wines the number of products that use the name
     record MissingTerm(TermKind kind, String name, int wines) {}
 }

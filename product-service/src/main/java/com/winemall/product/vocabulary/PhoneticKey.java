@@ -64,7 +64,7 @@ public final class PhoneticKey {
         return KOREAN_VOWEL.matcher(folded).find();
     }
 
-    /// @param folded by [SearchText], without blanks
+    /// @param folded the text folded by [SearchText], without spaces
     public static String of(String folded) {
         var letters = new StringBuilder();
         apply(LATIN, folded).codePoints().forEach(letter -> letters.append(romanised(letter)));
@@ -107,7 +107,7 @@ public final class PhoneticKey {
         return result;
     }
 
-    /// @param letters `-` for a silent one
+    /// @param letters the letters, with `-` for a silent one
     private static List<String> letters(String letters) {
         return List.of(letters.replace("-", "").split(" ", -1));
     }

@@ -10,10 +10,11 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// An entry of a [TermList], such as a region or a grape, in the languages of the shop.
+/// A vocabulary term, such as a region or grape variety, in the shop's languages.
 ///
-/// @param others further names and spellings, by which it is entered and found
-/// @param under the English name of the term that it belongs to; see [TermList.Nesting]
+/// @param name the name in each language
+/// @param others the aliases accepted in input and search
+/// @param under the English name of the parent term; see [TermList.Nesting]
 public record Term(
         @JsonIgnore LocalizedText name,
         @JsonIgnore List<String> others,

@@ -78,7 +78,8 @@ public final class TermFiles {
                 .toList();
     }
 
-    /// @param names returns the name that is shown in a language, followed by its other spellings
+    /// @param names a function that returns the name that is shown in a language, followed by its
+    ///   other spellings
     private static Term term(Function<Language, List<String>> names, @Nullable Term above) {
         Map<Language, String> shown = new HashMap<>();
         List<String> others = new ArrayList<>();

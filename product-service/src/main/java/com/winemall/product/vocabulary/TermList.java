@@ -148,7 +148,7 @@ public final class TermList {
         return Term.unlisted(language -> joined(parts, language, "/"));
     }
 
-    /// @param names with commas between them, such as a region and a village in it
+    /// @param names the comma-separated names, such as a region and a village in it
     public List<Term> ofEach(String names) {
         return TermFiles.commaSeparated(names).stream().map(this::of).toList();
     }
@@ -193,7 +193,7 @@ public final class TermList {
 
     /// Returns the terms that have a name with this prefix, shorter names first.
     ///
-    /// @param begun folded, without blanks
+    /// @param begun the folded prefix, without spaces
     public List<Term> beginningWith(String begun) {
         var keys = PhoneticKey.isKorean(begun) ? PhoneticKey.soundsBegun(begun) : List.of(begun);
         return byName.entrySet().stream()

@@ -36,7 +36,7 @@ public final class KafkaBroker implements AutoCloseable {
         return start(new Node(Uuid.randomUuid(), FIRST_NODE, data, port, controllerPort), _ -> {});
     }
 
-    /// @param changes adapts the settings of a single broker
+    /// @param changes a callback that customises the broker's settings
     static KafkaBroker start(Node node, Consumer<Properties> changes) {
         formatOnce(node);
         var properties = properties(node);

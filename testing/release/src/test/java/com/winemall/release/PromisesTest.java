@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Each promise of `docs/promises.md` names tests, and only such that `.ci/run` or `.ci/full` runs.
+/// Every guarantee in `docs/promises.md` must name tests that `.ci/run` or `.ci/full` runs.
 class PromisesTest {
 
     private static final Map<String, List<Path>> SOURCES =
@@ -23,7 +23,7 @@ class PromisesTest {
 
     static List<String> promises() {
         var beforeFirstSection = read("docs/promises.md").split("\n## ", 2)[0];
-        return find("(?m)^\\| (?!Promise \\|)(.+) \\|$", beforeFirstSection);
+        return find("(?m)^\\| (?!Guarantee \\|)(.+) \\|$", beforeFirstSection);
     }
 
     @ParameterizedTest

@@ -38,7 +38,8 @@ final class BlockingCalls implements PaymentProvider {
         this.code = code;
     }
 
-    /// @param code reads clock and tables through [#once], and has its effects after its last call
+    /// @param code the code to run. It reads the clock and tables through [#once], and has side
+    ///   effects only after its last call
     static void run(SimulatedProvider provider, Consumer<BlockingCalls> code) {
         new BlockingCalls(provider, code).resume();
     }

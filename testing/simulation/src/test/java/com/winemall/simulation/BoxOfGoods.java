@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 
 /// The [Goods] of orders that travel together, or of one order by itself.
 ///
-/// @param orders begin with the one to which the others were added
+/// @param orders the orders, starting with the one that the others were added to
 record BoxOfGoods(Place place, List<Goods> orders) {
 
     BoxOfGoods with(Goods more) {

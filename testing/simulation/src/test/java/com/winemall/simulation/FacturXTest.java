@@ -65,7 +65,7 @@ class FacturXTest {
                 .isEqualTo(FacturXData.in(new InvoiceRenderer().render(invoice).pdf()));
     }
 
-    /// @param change is merged into the sample, but replaces its lines
+    /// @param change a patch that is merged into the sample, but replaces its lines
     private static Invoice read(String sample, String change) {
         var json =
                 JsonMapper.builder()

@@ -7,7 +7,7 @@ import java.util.stream.IntStream;
 
 /// What a customer has of one order, and its price by the merchant's own arithmetic.
 ///
-/// @param missing through the fault of the shop; these bottles count for all minimums
+/// @param missing the bottles missing through the shop's fault, which count towards all minimums
 record Goods(OrderNotes notes, Bottles kept, Bottles missing) {
 
     /// An order can also end without an action that takes its bottles out, for example with its

@@ -200,13 +200,13 @@ final class History {
         return law + "\n" + (String.join("\n", story) + "\nBut: " + instead).indent(2);
     }
 
-    /// @param number stays the same when other steps are left out
-    /// @param order null if the action is about no order
+    /// @param number the step number, which is stable when other steps are removed
+    /// @param order the action's order; null if it has none
     /// @param dice the seed of all its details
     private record Step(int number, Action action, OrderKey order, long dice) {}
 
     /// Names an order by the step in which it appeared, so that the name outlasts shrinking.
     ///
-    /// @param index among the orders of that step
+    /// @param index the index among that step's orders
     private record OrderKey(int step, int index) {}
 }

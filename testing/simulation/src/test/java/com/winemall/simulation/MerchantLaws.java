@@ -800,7 +800,7 @@ final class MerchantLaws {
 
     /// Is called when staff have recorded money for an unpaid order, and have withdrawn the entry.
     ///
-    /// @param before [MistakenTwins#standingOf] before the mistake
+    /// @param before the result of [MistakenTwins#standingOf] before the mistake
     void mistakeWasCorrected(OrderNotes notes, List<?> before, MistakenTwins.Ending ending) {
         var after = MistakenTwins.standingOf(shop, notes);
         require(after.equals(before), CORRECTED, "The shop had %s, and has %s.", before, after);

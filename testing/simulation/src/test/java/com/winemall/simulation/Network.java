@@ -31,7 +31,7 @@ final class Network {
     private Instant now;
     private long sequence;
 
-    /// @param observers get each message at least once
+    /// @param observers a listener that receives each message at least once
     Network(
             Random random,
             Instant start,

@@ -8,7 +8,7 @@ import java.util.Map;
 
 /// The sums of some bookings, as the report of sales shows them.
 ///
-/// @param orders that were paid
+/// @param orders the number of paid orders
 /// @param returned by refunds and chargebacks
 /// @param lines the sums for each wine and for the delivery, unless all of them are 0
 record Report(int orders, long returned, Map<AmountBreakdown.Subject, Booking.Line> lines) {

@@ -36,7 +36,7 @@ final class SimulatedCoupons implements SimulatedService {
 
     /// Begins with the coupon [#CODE].
     ///
-    /// @param discount in won
+    /// @param discount the discount, in won
     SimulatedCoupons(Network network, long discount, Instant validUntil) {
         this(network);
         add(

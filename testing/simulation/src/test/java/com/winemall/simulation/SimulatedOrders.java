@@ -95,7 +95,7 @@ final class SimulatedOrders implements SimulatedService {
     private SimulatedService stock;
     private int ids;
 
-    /// @param observer sees each order whose status has changed
+    /// @param observer a listener for order status changes
     SimulatedOrders(
             Network network,
             Duration skew,
@@ -122,12 +122,13 @@ final class SimulatedOrders implements SimulatedService {
         mailer = notificationService;
     }
 
-    /// @param notificationService gets each event and outcome once the order has changed by it
+    /// @param notificationService a listener that receives each event and outcome after it has
+    ///   changed the order
     void notifies(BiConsumer<OrderId, Message> notificationService) {
         listener = notificationService;
     }
 
-    /// @param onUpdate sees each order that is stored again
+    /// @param onUpdate a listener for each order update
     void triggers(Consumer<Order> onUpdate) {
         trigger = trigger.andThen(onUpdate);
     }

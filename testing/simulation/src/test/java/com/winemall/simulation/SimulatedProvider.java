@@ -56,7 +56,7 @@ final class SimulatedProvider {
     private boolean silent;
 
     /// @param chargesAtOnce whether an authorisation takes the money
-    /// @param beforeCapture checks whether the capture is allowed
+    /// @param beforeCapture a hook that checks whether the capture is allowed
     SimulatedProvider(Network network, boolean chargesAtOnce, Consumer<OrderId> beforeCapture) {
         this.network = network;
         this.chargesAtOnce = chargesAtOnce;
@@ -76,7 +76,7 @@ final class SimulatedProvider {
 
     /// The caller gets one answer: that of the request, [NotDone] or [Unknown].
     ///
-    /// @param delay that the provider adds
+    /// @param delay the provider's added latency
     void ask(Duration delay, Supplier<Object> request, Consumer<Object> heard) {
         if (network.happens(8)) {
             network.after(network.some(20), () -> heard.accept(UNAVAILABLE));

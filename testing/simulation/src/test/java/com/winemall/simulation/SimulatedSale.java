@@ -53,7 +53,7 @@ final class SimulatedSale implements SimulatedService {
     private final List<SimulatedItem> items;
     private int ids;
 
-    /// @param observer is called after each transaction
+    /// @param observer a hook that runs after each transaction
     SimulatedSale(
             Network network,
             SimulatedOrders orders,

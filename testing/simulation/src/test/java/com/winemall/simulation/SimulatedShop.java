@@ -137,7 +137,7 @@ final class SimulatedShop {
                 new ClosedDays(holidays.stream().filter(it -> !it.from().isAfter(now())).toList()));
     }
 
-    /// @param staff null unless the order is taken by phone
+    /// @param staff the staff member who takes a phone order; otherwise null
     OrderNotes order(
             Customer customer, Bottles bottles, Coupon coupon, Place place, Order.Staff staff) {
         var order =

@@ -437,8 +437,8 @@ final class StaffActions {
 
     /// Notes bottles that the office has taken out of an order.
     ///
-    /// @param givenBack those of them that the customer is giving back
-    /// @param reason that staff have named for all of them; null if they have not
+    /// @param givenBack the subset that the customer is returning
+    /// @param reason the return reason that staff gave for all of them; null if none
     private static void takenOut(
             Turn turn,
             Bottles bottles,

@@ -155,7 +155,7 @@ record SteeringStaff(Random random, SimulatedSale sale, SimulatedOrders orders, 
 
     /// Tells the laws which wines the call has taken from the order.
     ///
-    /// @param call gets the order and one of its units
+    /// @param call the action, which receives the order and one of its units
     private Following change(Order before, BiConsumer<LockedOrder, List<OrderLine>> call) {
         var lines = before.status().isEnded() ? List.<LineItem>of() : before.linesLeft();
         return withAny(

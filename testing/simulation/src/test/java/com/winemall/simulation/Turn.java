@@ -10,8 +10,8 @@ import java.util.function.Function;
 
 /// What an [Action] is played with.
 ///
-/// @param notes of the order that the action is about; null if it is about none
-/// @param dice decide all details, so that a turn can be played again
+/// @param notes the notes on the action's order; null if it has none
+/// @param dice the source of all random choices, so that a turn can be replayed
 record Turn(
         SimulatedShop shop, MerchantLaws laws, OrderNotes notes, Random dice, List<String> story) {
 

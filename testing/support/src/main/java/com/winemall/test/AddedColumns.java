@@ -54,7 +54,7 @@ public final class AddedColumns {
     /// Fails if a call of the workload fails.
     ///
     /// @param database the connection pool of the service under test
-    /// @param workload uses the service's tables; throws if an answer is not the expected one
+    /// @param workload a task that uses the service's tables, and throws on an unexpected response
     public static void assertHarmless(DataSource database, ThrowingCallable workload) {
         new AddedColumns(database).run(workload);
     }

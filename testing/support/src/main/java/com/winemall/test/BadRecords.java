@@ -63,7 +63,7 @@ public final class BadRecords implements AutoCloseable {
     /// For every topic that the service consumes: invalid records become dead letters of each
     /// consumer at once, without retries, and the next record is handled.
     ///
-    /// @param good for each topic a message that the service can handle twice
+    /// @param good a valid message per topic, which the service can handle twice
     public void assertDeadLettersOnEveryTopic(Map<String, Message> good) {
         await("consumers of exactly the topics with a good message")
                 .atMost(TIMEOUT)
@@ -122,8 +122,8 @@ public final class BadRecords implements AutoCloseable {
     /// A message that fails because of a fault becomes a dead letter. After the fault is repaired,
     /// a redrive handles the message, with its original id and key.
     ///
-    /// @param fault causes the fault
-    /// @param repair repairs it
+    /// @param fault an action that injects the fault
+    /// @param repair an action that removes it
     public void assertRedrivenAfterRepair(
             String topic, Message message, Runnable fault, Runnable repair) {
         var mark = UUID.randomUUID().toString();
@@ -236,7 +236,7 @@ public final class BadRecords implements AutoCloseable {
         return letter.path(field).asString("");
     }
 
-    /// @param what shown if the assertion fails
+    /// @param what the description shown if the assertion fails
     /// @param claimed the type in its header; null for a record without headers
     @SuppressWarnings("ArrayRecordComponent") // never compared
     private record Bad(String what, @Nullable String claimed, byte[] value) {

@@ -42,7 +42,7 @@ public final class OtherVersions {
     /// an unknown type. Waits until the consumer has handled them.
     ///
     /// @param group the consumer group
-    /// @param before called before each message with its type and id, to create what it refers to
+    /// @param before a hook called with each message's type and ID, to create what it refers to
     /// @return the reasons of dead letters, without the expected one of the unknown type
     public static <M extends Message> List<String> send(
             Topic<M> topic, String group, BiConsumer<String, UUID> before) {

@@ -123,7 +123,7 @@ public final class ScriptedServer implements AutoCloseable {
     private record Answer(int status, String body) {}
 
     /// @param line method and path
-    /// @param query decoded
+    /// @param query the decoded query string
     public record Request(String line, @Nullable String query, Headers headers, String body) {
 
         public @Nullable String header(String name) {

@@ -196,6 +196,6 @@ public final class TcpProxy implements AutoCloseable {
 
     private record Route(InetSocketAddress server, AtomicBoolean isSilent) {}
 
-    /// @param bytes empty at the end of the stream
+    /// @param bytes the data; empty at the end of the stream
     private record Chunk(ByteBuffer bytes, long dueNanos) {}
 }

@@ -79,7 +79,7 @@ public final class TestTokens {
                 new JWTClaimsSet.Builder(claims).claim("auth_time", Date.from(loggedInAt)).build());
     }
 
-    /// @param role such as `CELLAR`
+    /// @param role the staff role, such as `CELLAR`
     public static String staff(CustomerId id, String role) {
         return signed(KEY, claims(id, List.of("CUSTOMER", role), TestClock.now().plus(LIFETIME)));
     }

@@ -98,7 +98,7 @@ class BehindProxyIT {
         page.waitForURL("http://localhost:" + Addresses.PAYMENTS.getPort() + "/**");
         click(page, "Pay");
 
-        assertHeading(page, "Paid. We are preparing your order");
+        assertHeading(page, "Thank you! Your order is confirmed");
         assertThat(page.url()).startsWith(SHOP_URL + pathInMail(email, "/orders/[\\w-]+"));
         page.waitForCondition(isLive::get);
         assertThat(join.headers()).containsKey("strict-transport-security");

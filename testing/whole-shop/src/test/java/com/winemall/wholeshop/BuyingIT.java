@@ -47,16 +47,16 @@ class BuyingIT {
 
         page.navigate(SHOP + "/events/" + event);
         click(page, "Order one bottle");
-        assertHeading(page, "You came 1st. One bottle is set aside for you");
+        assertHeading(page, "You came 1st. One bottle is reserved for you");
         page.getByLabel("old enough to buy alcohol").check();
         click(page, "Pay 52,000 won");
         page.waitForURL("http://localhost:" + Addresses.PAYMENTS.getPort() + "/**");
         click(page, "Pay");
-        assertHeading(page, "Paid. We are preparing your order");
+        assertHeading(page, "Thank you! Your order is confirmed");
         assertThat(page.getByText("You paid 52,000 won.")).isVisible();
 
         page.navigate(SHOP + pathInMail(email, "/orders/[\\w-]+"));
-        assertHeading(page, "Paid. We are preparing your order");
+        assertHeading(page, "Thank you! Your order is confirmed");
         MALL.auditHolds();
     }
 
@@ -66,7 +66,7 @@ class BuyingIT {
         page.navigate(SHOP + "/console");
         page.getByLabel("Email address").fill(Addresses.ADMIN_EMAIL);
         page.getByLabel("Password").fill(Addresses.ADMIN_PASSWORD);
-        click(page, "Sign in");
+        click(page, "Log in");
         page.locator(".menu a[href='/console/system']").click();
         page.locator("a[href='%s']".formatted(Addresses.FAULT_PANEL)).click();
         assertThat(page.getByText(Pattern.compile("^Checked at "))).isVisible();

@@ -180,10 +180,10 @@ class EveryOperationIT {
         return URLEncoder.encode(value.toString(), UTF_8);
     }
 
-    /// @param ids by the segment of a path that they follow
+    /// @param ids the resource IDs, keyed by the preceding path segment
     private record Things(String customerToken, Map<String, String> ids) {}
 
-    /// @param contentType empty without a body
+    /// @param contentType the content type; empty without a body
     private record Call(String target, String contentType, String body) {
 
         HttpRequest request(String method, String token) {

@@ -31,8 +31,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/// "A database has lost data" of the runbook: databases lose their last commits, while Kafka, Redis
-/// and the payment provider keep everything. After the repairs, the audit holds, the provider has
+/// "Database data loss" of the runbook: databases lose their last commits, while Kafka, Redis and
+/// the payment provider keep everything. After the repairs, the audit holds, the provider has
 /// exactly the money of the orders that go on, and the customers have their mails.
 @Tag("nightly")
 @Tag(OpenMall.ONE_PROCESS)

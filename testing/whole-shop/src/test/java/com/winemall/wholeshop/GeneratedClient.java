@@ -16,7 +16,7 @@ import java.util.List;
 /// use it.
 ///
 /// @param description the OpenAPI document
-/// @param directory for the client's sources
+/// @param directory the output directory for the client's sources
 record GeneratedClient(Path description, Path directory, URI shop) {
 
     /// What a program does with a field of an answer that the description lacks.
@@ -27,7 +27,7 @@ record GeneratedClient(Path description, Path directory, URI shop) {
 
     /// Generates a client with which a customer places orders and reads their pages.
     ///
-    /// @param customer has no orders yet
+    /// @param customer a customer with no orders yet
     void assertOrdersAndLists(Offers offers, Customer customer, UnknownFields unknownFields)
             throws IOException, InterruptedException {
         offers.wine("Generated", 6);
@@ -56,7 +56,7 @@ record GeneratedClient(Path description, Path directory, URI shop) {
                         """);
     }
 
-    /// @param tags of the operations that the client gets, with colons between them
+    /// @param tags the colon-separated tags of the operations to generate
     void generate(String tags, String... options) throws IOException, InterruptedException {
         java(
                 List.of(

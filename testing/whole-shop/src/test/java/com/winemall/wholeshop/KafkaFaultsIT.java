@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// "Kafka has lost records" and "Topics are read again" of `docs/runbook.md`.
+/// "Kafka data loss" and "Consumer offsets reset" of `docs/runbook.md`.
 @Tag("nightly")
 @Tag(OpenMall.ONE_PROCESS)
 class KafkaFaultsIT {
@@ -241,7 +241,7 @@ class KafkaFaultsIT {
         tellOfNewOrders(List.of());
         assertThat(MALL.home().log("notification-service"))
                 .content()
-                .contains("records skipped because they were handled before");
+                .contains("duplicate records skipped by idempotent consumer");
         assertThat(rowsWith(words))
                 .containsExactlyInAnyOrderElementsOf(
                         rows.stream().filter(row -> !row.contains(cellar)).toList());

@@ -291,7 +291,7 @@ abstract class KillsUnderLoad {
                     all * (ORDERS_EACH - SCARCE_EACH - 2));
         }
 
-        /// @param placed counts the accepted orders
+        /// @param placed the counter of accepted orders
         /// @return what was ordered, by order id
         CompletableFuture<Map<String, Scenario>> placeAll(
                 ExecutorService threads, AtomicInteger placed) {
@@ -431,7 +431,7 @@ abstract class KillsUnderLoad {
                     .collect(groupingBy(KillsUnderLoad::status, counting()));
         }
 
-        /// @param paid counts the paid orders
+        /// @param paid the counter of paid orders
         CompletableFuture<Void> payAll(ExecutorService threads, AtomicInteger paid) {
             var turns = new Semaphore(AT_ONCE);
             var kinds = new AtomicInteger();

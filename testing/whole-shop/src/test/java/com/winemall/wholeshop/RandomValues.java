@@ -47,7 +47,7 @@ final class RandomValues {
         this.random = random;
     }
 
-    /// @param ids of things that exist in the shop
+    /// @param ids the IDs of existing resources
     Object of(JsonNode reference, List<String> ids) {
         var schema =
                 reference.has("$ref")

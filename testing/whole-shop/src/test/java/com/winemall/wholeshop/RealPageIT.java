@@ -75,12 +75,12 @@ class RealPageIT {
         setCookies(page, "access", real.accessToken(), Instant.now().plusSeconds(600));
         open(page, sale);
         click(page, ORDER);
-        assertHeading(page, "You came 1st. One bottle is set aside for you");
+        assertHeading(page, "You came 1st. One bottle is reserved for you");
         page.getByLabel("old enough to buy alcohol").check();
         click(page, "Pay 39,000 won");
         page.waitForURL("http://localhost:" + Addresses.PAYMENTS.getPort() + "/**");
         click(page, "Pay");
-        assertHeading(page, "Paid. We are preparing your order");
+        assertHeading(page, "Thank you! Your order is confirmed");
         page.waitForCondition(() ->
                 sent.stream()
                         .dropWhile(it -> !it.startsWith("GET /orders/"))
@@ -108,7 +108,7 @@ class RealPageIT {
         click(page, "Pay 234,000 won");
         page.waitForURL("http://localhost:" + Addresses.PAYMENTS.getPort() + "/**");
         click(page, "Pay");
-        assertHeading(page, "Paid. We are preparing your order");
+        assertHeading(page, "Thank you! Your order is confirmed");
 
         var bench = shapes(RecordedVisit.of(SHOP, sale, generated, "WITH_TOKEN"));
         assertThat(untilPaying(bench))
@@ -153,7 +153,7 @@ class RealPageIT {
         page.getByLabel("Email address").fill(real.email());
         page.getByLabel("Password").fill(real.password());
         page.evaluate("localStorage.setItem('language', 'en')");
-        click(page, "Sign in");
+        click(page, "Log in");
         awaitPush(page);
         var offer = page.locator("li.coupon").filter(new Locator.FilterOptions().setHasText(name));
         offer.getByRole(AriaRole.BUTTON).click();

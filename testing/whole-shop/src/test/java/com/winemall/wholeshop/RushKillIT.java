@@ -230,7 +230,7 @@ class RushKillIT {
         private final Semaphore turns = new Semaphore(AT_ONCE);
         private final Queue<Told> told = new ConcurrentLinkedQueue<>();
 
-        /// @param answers counts down with each answer
+        /// @param answers a latch that counts down on each response
         Clicks(String path, CountDownLatch answers) {
             this.path = path;
             this.answers = answers;

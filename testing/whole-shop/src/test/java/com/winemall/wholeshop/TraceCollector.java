@@ -80,7 +80,7 @@ final class TraceCollector implements AutoCloseable {
 
     /// A span.
     ///
-    /// @param parent empty for a root span
+    /// @param parent the parent span ID; empty for a root span
     /// @param attributes the names of its attributes
     record Hop(
             String trace,

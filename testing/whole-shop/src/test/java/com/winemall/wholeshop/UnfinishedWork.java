@@ -325,7 +325,7 @@ final class UnfinishedWork {
         page.navigate(SHOP_URL + "/login?then=/account");
         page.getByLabel("Email address").fill(member.email());
         page.getByLabel("Password").fill(member.password());
-        click(page, "Sign in");
+        click(page, "Log in");
         page.getByText("Add a passkey").click();
         page.getByLabel("Device").fill("Laptop");
         page.locator("details[open]").getByLabel("Current password").fill(member.password());
@@ -336,13 +336,13 @@ final class UnfinishedWork {
         return () -> {
             shop.post("/api/events/" + release + "/open", Map.of()).expect(200);
             click(page, "Order one bottle");
-            assertHeading(page, "You came 1st. One bottle is set aside for you");
+            assertHeading(page, "You came 1st. One bottle is reserved for you");
             assertThat(page.evaluate("window.isOfPreviousVersion")).isEqualTo(true);
             page.getByLabel("old enough to buy alcohol").check();
             click(page, "Pay 39,000 won");
             page.waitForURL("http://localhost:" + Addresses.PAYMENTS.getPort() + "/**");
             click(page, "Pay");
-            assertHeading(page, "Paid. We are preparing your order");
+            assertHeading(page, "Thank you! Your order is confirmed");
 
             page.context().clearCookies();
             page.evaluate("localStorage.removeItem('passkey')");

@@ -78,7 +78,7 @@ class YearOfOrdersIT {
         page.evaluate("localStorage.setItem('language', 'en')");
         page.getByLabel("Email address").fill(Addresses.ADMIN_EMAIL);
         page.getByLabel("Password").fill(Addresses.ADMIN_PASSWORD);
-        BuyingIT.click(page, "Sign in");
+        BuyingIT.click(page, "Log in");
         assertThat(page.getByText("Oldest payment")).isVisible();
 
         for (var path : pages(ids)) {
@@ -275,9 +275,9 @@ class YearOfOrdersIT {
         return calls;
     }
 
-    /// Sends all calls of a page at once.
+    /// Sends all of a page's requests concurrently.
     ///
-    /// @param calls with the status that each has to get
+    /// @param calls the requests, each with its expected status
     void checkAnswers(String path, Map<String, Integer> calls) {
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             calls.keySet().stream()

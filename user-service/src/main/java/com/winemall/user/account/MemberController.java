@@ -124,15 +124,14 @@ class MemberController {
             summary = "Sign up",
             description =
                     """
-                    The password has 10 to 128 characters, and must not be easy to guess. `locale`
-                    is `ko` (the default), `en` or another language of the shop. `advertising: true`
-                    is the separate consent to advertising. A link that confirms the address is
-                    mailed.
+                    Creates an account and emails a confirmation link. `locale` is `ko` (the
+                    default), `en` or another shop language. `advertising: true` gives marketing
+                    consent. `EMAIL_TAKEN` includes `unclaimed: true` if the address belongs to an
+                    imported account.
 
-                    `EMAIL_TAKEN` has `unclaimed: true` if the address has an imported account. If
-                    the shop asks for a proof of work, `PROOF_REQUIRED` has an ALTCHA `challenge`
-                    for this address. Solve it, and send its payload as `proof`. A solution opens
-                    one account.
+                    If the shop requires proof of work, `PROOF_REQUIRED` includes an ALTCHA
+                    `challenge` for this address. Solve it and send the payload as `proof`. Each
+                    solution is valid for one account.
                     """)
     @PermitAll
     @ProblemCodes({"400 PASSWORD_TOO_COMMON", "403 PROOF_REQUIRED", "409 EMAIL_TAKEN"})
@@ -179,10 +178,10 @@ class MemberController {
     }
 
     @Operation(
-            summary = "Get the member's profile",
+            summary = "Retrieve your profile",
             description =
                     """
-                    A member may also have `advertisingConsentAt`, and the ids of their `groups`.
+                    Returns the current user, including any marketing consent and group IDs.
                     """)
     @RolesAllowed("CUSTOMER")
     @GetMapping("/me")
@@ -193,11 +192,11 @@ class MemberController {
     }
 
     @Operation(
-            summary = "List the member's logins",
+            summary = "List your sessions",
             description =
                     """
-                    The newest login comes first. `active` is false once a login was ended or has
-                    expired, and `current` marks that of the request.
+                    Returns sessions, newest first. `active` is false for ended or expired sessions,
+                    and `current` marks this request's session.
                     """)
     @RolesAllowed("CUSTOMER")
     @GetMapping("/me/logins")
@@ -209,13 +208,15 @@ class MemberController {
 
     /// This needs the password, so that an intruder's login cannot end those of the owner. It needs
     /// no code, because the app may be on the device that was lost.
+    ///
+    /// @param id the session ID
     @Operation(
-            summary = "End one of the member's logins",
+            summary = "Revoke a session",
             description =
                     """
-                    The login's tokens stop working within a second or two. A `passwordless` member
-                    sends no password, and needs the first access token of a login through a
-                    provider, within 10 minutes.
+                    The session's tokens stop working within a second or two. A `passwordless` user
+                    omits the password and must use the first access token of a provider login,
+                    within 10 minutes.
                     """)
     @RolesAllowed("CUSTOMER")
     @ProblemCodes({
@@ -241,12 +242,14 @@ class MemberController {
 
     /// Members can read their own profile. Staff can read any, because they compare the name with
     /// an identity document when they hand an order over.
+    ///
+    /// @param id the user ID
     @Operation(
-            summary = "Get a member",
+            summary = "Retrieve a user",
             description =
                     """
-                    Staff can read every member, and see `unclaimed: true` on an imported account. A
-                    customer can read only their own profile.
+                    Staff can retrieve any user, and see `unclaimed: true` on imported accounts.
+                    Customers can retrieve only their own profile.
                     """)
     @RolesAllowed(AccessRules.ANY_TOKEN)
     @ProblemCodes("404 NOT_FOUND")
@@ -261,11 +264,12 @@ class MemberController {
     }
 
     @Operation(
-            summary = "Change the member's name, language or password",
+            summary = "Update your profile",
             description =
                     """
-                    A new password needs `currentPassword`. It ends all logins, and removes all
-                    passkeys and links to providers.
+                    Updates the name, language or password. A password change requires
+                    `currentPassword`, revokes all sessions, and removes all passkeys and provider
+                    links.
                     """)
     @RolesAllowed("CUSTOMER")
     @ProblemCodes({
@@ -288,12 +292,12 @@ class MemberController {
     }
 
     @Operation(
-            summary = "Delete the member's account",
+            summary = "Delete your account",
             description =
                     """
-                    The call needs the member's password. All access tokens, unpaid orders, places
-                    on waitlists and links to login providers end. Paid orders are refunded if they
-                    are pick-ups or have no address.
+                    Requires the password. Revokes all access tokens, cancels unpaid orders, and
+                    removes waitlist entries and provider links. Paid orders are refunded if they
+                    are for pick-up or have no address.
                     """)
     @RolesAllowed("CUSTOMER")
     @ProblemCodes({
@@ -308,12 +312,24 @@ class MemberController {
         deleteAccount.handle(verifier.verify(caller, body.password(), request));
     }
 
+    /// A request to revoke a session.
+    ///
+    /// @param password the current password; omitted by passwordless users
     record EndLogin(@Nullable @PasswordLength(min = 1) Secret password) {}
 
+    /// A request to delete the current user's account.
+    ///
+    /// @param password the current password
     record Leave(@NotNull @PasswordLength(min = 1) Secret password) {}
 
-    /// @param proof of work, if the shop has asked for one
-    /// @param advertising true if the person has ticked the separate consent to advertising
+    /// A request to create an account.
+    ///
+    /// @param email the email address
+    /// @param password the password: 10 to 128 characters, and not easy to guess
+    /// @param name the user's name
+    /// @param locale the preferred language
+    /// @param proof the ALTCHA proof-of-work payload, after a `PROOF_REQUIRED` response
+    /// @param advertising whether the user opted in to marketing emails
     record SignUp(
             @NotNull @MailAddress String email,
             @NotNull @PasswordLength Secret password,

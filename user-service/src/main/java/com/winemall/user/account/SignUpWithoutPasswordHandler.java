@@ -46,7 +46,7 @@ public class SignUpWithoutPasswordHandler {
     /// An address that the provider has confirmed claims the imported account that has it, as the
     /// link in a mail would.
     ///
-    /// @param confirmed false if the address has to be confirmed by a mail
+    /// @param confirmed false if the address must be confirmed by email
     /// @param advertising true if the person consents; false leaves an imported consent as it is
     /// @throws EmailTaken if another member has the address, or has confirmed the same mailbox
     public Member handle(

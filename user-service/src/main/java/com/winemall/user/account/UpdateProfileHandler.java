@@ -79,7 +79,12 @@ class UpdateProfileHandler {
         return member;
     }
 
-    /// @param password the new one; needs the current one
+    /// A profile update. Omitted fields are unchanged.
+    ///
+    /// @param name the new name
+    /// @param locale the preferred language
+    /// @param password the new password; requires `currentPassword`
+    /// @param currentPassword the current password
     record UpdateProfile(
             @Nullable @PersonName String name,
             @Nullable @ShopLanguage Language locale,

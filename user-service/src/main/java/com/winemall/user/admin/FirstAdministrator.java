@@ -114,8 +114,8 @@ class FirstAdministrator implements ApplicationRunner {
 
     private record Account(EmailAddress email, Secret password) {}
 
-    /// @param email of the first administrator; without it, none is registered
-    /// @param password initial password; a later change of this setting has no effect
+    /// @param email the email address of the first administrator; without it, none is registered
+    /// @param password the initial password; later changes to this setting have no effect
     @ConfigurationProperties("winemall.admin")
     record AdminSettings(@Nullable String email, @Nullable Secret password) {}
 }

@@ -6,11 +6,17 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// What the shop knows about a key. It does not know the key itself.
+/// An API key's metadata. The secret itself is not stored.
 ///
-/// @param createdBy the name of the administrator
-/// @param expiresAt absent if the key is valid until it is revoked
-/// @param lastUsedAt accurate to a minute
+/// @param id the API key ID
+/// @param name the display name
+/// @param roles the granted roles
+/// @param createdAt the creation time
+/// @param createdBy the name of the administrator who created the key
+/// @param expiresAt the expiry time; absent if the key does not expire
+/// @param lastUsedAt when the key was last used, accurate to a minute
+/// @param revokedAt when the key was revoked
+/// @param revokedBy who revoked the key
 record ApiKey(
         UUID id,
         String name,

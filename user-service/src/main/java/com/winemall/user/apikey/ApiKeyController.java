@@ -54,8 +54,8 @@ class ApiKeyController {
 
     /// Newest first, including the revoked ones.
     @Operation(
-            summary = "List the API keys",
-            description = "The newest key comes first. The list does not have the keys' secrets.")
+            summary = "List API keys",
+            description = "Returns API keys without their secrets, newest first.")
     @RolesAllowed("ADMIN")
     @GetMapping
     PageOf<ApiKey> keys(@Valid Paging paging) {
@@ -67,10 +67,9 @@ class ApiKeyController {
             summary = "Create an API key",
             description =
                     """
-                    The roles are one or more of `CELLAR`, `SUPPORT` and `ACCOUNTING`. `expiresAt`
-                    is within the next ten years. Only this answer has the `key`, which a program
-                    sends in place of an access token. The call needs a login of the last five
-                    minutes.
+                    The `key` is returned only in this response. Integrations send it in place of an
+                    access token. Requires a login within the last five minutes (step-up
+                    authentication).
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes("401 INSUFFICIENT_USER_AUTHENTICATION")
@@ -97,6 +96,7 @@ class ApiKeyController {
         return new CreatedApiKey(id, name, roles, end, key);
     }
 
+    /// @param id the API key ID
     @Operation(
             summary = "Revoke an API key",
             description = "The key stops working within a second or two.")
@@ -111,13 +111,23 @@ class ApiKeyController {
         SecurityLog.about(caller.id()).addKeyValue("keyId", id).log("API key revoked");
     }
 
-    /// @param expiresAt absent for a key that is valid until it is revoked
+    /// A request to create an API key.
+    ///
+    /// @param name the display name
+    /// @param roles the roles to grant: `CELLAR`, `SUPPORT` or `ACCOUNTING`
+    /// @param expiresAt the expiry time, within ten years; omit for a key that does not expire
     record NewApiKey(
             @NotNull @PersonName String name,
             @NotNull List<@NotNull Role> roles,
             @Nullable Instant expiresAt) {}
 
-    /// @param key is in no other answer
+    /// A new API key with its secret.
+    ///
+    /// @param id the API key ID
+    /// @param name the display name
+    /// @param roles the granted roles
+    /// @param expiresAt the expiry time; absent if the key does not expire
+    /// @param key the secret to send as a bearer token; returned only once
     record CreatedApiKey(
             UUID id, String name, List<Role> roles, @Nullable Instant expiresAt, Secret key) {}
 }

@@ -49,7 +49,7 @@ public class AdvertisingConsents {
     /// same, so that no file can bring an older consent. A box that is left empty at the sign-up is
     /// no refusal.
     ///
-    /// @param member locked, or new
+    /// @param member the member, which must be locked or new
     /// @throws ProblemException `UNDER_AGE` if a minor agrees
     public void decide(Member member, boolean agreed, Source source) {
         if (agreed && member.isKnownMinor()) {

@@ -44,12 +44,12 @@ class AdvertisingController {
     }
 
     @Operation(
-            summary = "Give or withdraw the consent to advertising",
+            summary = "Update your marketing consent",
             description =
                     """
-                    A consent counts once the member's address is confirmed. Each change is
-                    confirmed by a mail. A member whom the age check has found to be a minor gets
-                    `UNDER_AGE` for a consent, until the check is passed.
+                    Consent takes effect once the email address is confirmed. Each change is
+                    confirmed by email. If age verification identified the user as a minor, opting
+                    in returns `UNDER_AGE` until they pass it.
                     """)
     @RolesAllowed("CUSTOMER")
     @ProblemCodes("403 UNDER_AGE")
@@ -62,12 +62,11 @@ class AdvertisingController {
     }
 
     /// Only leads to a page that asks, because virus scanners open the links in mails.
+    ///
+    /// @param token the token from the emailed link
     @Operation(
-            summary = "Go to the page that offers to end advertising",
-            description =
-                    """
-                    The call changes nothing, and answers 303 to a page that asks for confirmation.
-                    """)
+            summary = "Show the marketing unsubscribe page",
+            description = "Redirects (303) to a confirmation page, without unsubscribing.")
     @PermitAll
     @ProblemCodes("400 INVALID_LINK")
     @GetMapping(UNSUBSCRIBE)
@@ -82,14 +81,15 @@ class AdvertisingController {
     /// Mail programs send this request with one click, without a login (RFC 8058). Repeating it
     /// changes nothing.
     ///
+    /// @param token the token from the emailed link
     /// @throws ProblemException `INVALID_LINK`
     @Operation(
-            summary = "End advertising by the link in a mail",
+            summary = "Unsubscribe from marketing emails",
             description =
                     """
-                    This is the one-click unsubscribe of RFC 8058. Its body is ignored, pages of any
-                    origin may send it, and it can be repeated. The link does not expire, but gets
-                    `INVALID_LINK` after the account was deleted.
+                    One-click unsubscribe (RFC 8058). It is idempotent, accepts any origin and
+                    ignores the body. The link never expires, but returns `INVALID_LINK` once the
+                    account is deleted.
                     """)
     @PermitAll
     @ProblemCodes("400 INVALID_LINK")
@@ -116,5 +116,8 @@ class AdvertisingController {
                 "Copy the whole link from the mail. A deleted account gets no advertising");
     }
 
+    /// A marketing consent update.
+    ///
+    /// @param agreed true to give consent, false to withdraw it
     record AdvertisingWish(@NotNull Boolean agreed) {}
 }

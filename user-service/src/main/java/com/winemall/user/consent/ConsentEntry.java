@@ -37,7 +37,7 @@ public final class ConsentEntry extends EntityWithAssignedId<UUID> {
     @SuppressWarnings("NullAway.Init") // Hibernate sets the fields.
     private ConsentEntry() {}
 
-    /// @param member has just decided
+    /// @param member the member who made the decision
     ConsentEntry(UUID id, Member member) {
         var choice = Objects.requireNonNull(member.advertising());
         this.id = id;

@@ -86,25 +86,18 @@ class CustomerRecordController {
 
     /// A member's right of access includes what the merchant has noted about them.
     @Operation(
-            summary = "Get what the merchant keeps about the member",
-            description =
-                    """
-                    The record has the names of the groups, and the decisions about advertising with
-                    the latest first.
-                    """)
+            summary = "Retrieve your customer record",
+            description = "Includes group names and the marketing consent history, newest first.")
     @RolesAllowed("CUSTOMER")
     @GetMapping("/me/record")
     CustomerRecord ownRecord(Caller caller) {
         return recordOf(members.findOneById(caller.id().value()).orElseThrow(AccountDeleted::new));
     }
 
+    /// @param id the customer ID
     @Operation(
-            summary = "Get what the merchant keeps about a customer",
-            description =
-                    """
-                    The record has the names of the groups, and the decisions about advertising with
-                    the latest first.
-                    """)
+            summary = "Retrieve a customer record",
+            description = "Includes group names and the marketing consent history, newest first.")
     @RolesAllowed("SUPPORT")
     @ProblemCodes("404 NOT_FOUND")
     @GetMapping("/{id}/record")
@@ -112,9 +105,13 @@ class CustomerRecordController {
         return recordOf(members.findOneById(id).orElseThrow(() -> notFound(id)));
     }
 
+    /// @param id the customer ID
     @Operation(
-            summary = "Replace the note about a customer",
-            description = "A note has up to 2,000 characters, and an empty one deletes it.")
+            summary = "Update a customer note",
+            description =
+                    """
+                    Replaces the note with up to 2,000 characters. An empty note deletes it.
+                    """)
     @RolesAllowed("SUPPORT")
     @ProblemCodes("404 NOT_FOUND")
     @PutMapping("/{id}/note")
@@ -126,13 +123,14 @@ class CustomerRecordController {
     }
 
     /// Staff cannot be blocked, so that they cannot lock each other or the last administrator out.
+    ///
+    /// @param id the customer ID
     @Operation(
-            summary = "Block a customer's account, and end its logins",
+            summary = "Block a customer",
             description =
                     """
-                    The customer cannot log in until the block is removed, not even with a passkey
-                    or through a provider. A reason has up to 500 characters. The call can be
-                    repeated.
+                    Revokes the customer's sessions and prevents all logins, including by passkey or
+                    provider. The reason can be up to 500 characters. This endpoint is idempotent.
                     """)
     @RolesAllowed("SUPPORT")
     @ProblemCodes({"404 NOT_FOUND", "409 ACCOUNT_OF_STAFF"})
@@ -156,9 +154,8 @@ class CustomerRecordController {
         }
     }
 
-    @Operation(
-            summary = "Let a blocked customer log in again",
-            description = "The call can be repeated.")
+    /// @param id the customer ID
+    @Operation(summary = "Unblock a customer", description = "This endpoint is idempotent.")
     @RolesAllowed("SUPPORT")
     @ProblemCodes("404 NOT_FOUND")
     @DeleteMapping("/{id}/block")
@@ -174,9 +171,11 @@ class CustomerRecordController {
     }
 
     /// For a customer who has told staff. Only customers themselves can give a consent.
+    ///
+    /// @param id the customer ID
     @Operation(
-            summary = "Withdraw a customer's consent to advertising",
-            description = "Staff can withdraw a consent, but cannot give one.")
+            summary = "Withdraw a customer's marketing consent",
+            description = "Staff can withdraw consent, but only the customer can give it.")
     @RolesAllowed("SUPPORT")
     @ProblemCodes("404 NOT_FOUND")
     @DeleteMapping("/{id}/advertising-consent")
@@ -185,9 +184,14 @@ class CustomerRecordController {
         consents.decide(locked(id), false, AdvertisingChoice.Source.STAFF);
     }
 
+    /// @param id the customer ID
     @Operation(
-            summary = "Send a customer the link that claims an imported account",
-            description = "The answer is 429 after staff have sent five links in a day.")
+            summary = "Send an account invitation",
+            description =
+                    """
+                    Emails a link to claim an imported account. Returns 429 after staff have sent
+                    five links in a day.
+                    """)
     @RolesAllowed("SUPPORT")
     @ProblemCodes({"404 NOT_FOUND", "409 ACCOUNT_CLAIMED"})
     @PostMapping("/{id}/claim-links")
@@ -199,8 +203,10 @@ class CustomerRecordController {
     }
 
     /// The owner of an unclaimed account cannot log in to delete it.
+    ///
+    /// @param id the customer ID
     @Operation(
-            summary = "Delete an imported account that has not been claimed",
+            summary = "Delete an unclaimed account",
             description = "A claimed account can be deleted only by its owner.")
     @RolesAllowed("ADMIN")
     @ProblemCodes({"404 NOT_FOUND", "409 ACCOUNT_CLAIMED"})
@@ -238,8 +244,14 @@ class CustomerRecordController {
         return new ProblemException(CommonProblem.NOT_FOUND, "No member has the id " + id);
     }
 
-    /// @param groups their names
-    /// @param advertising all decisions, the latest first
+    /// The merchant's records about a customer.
+    ///
+    /// @param groups the names of the customer's groups
+    /// @param note the staff note, if any
+    /// @param block the account block, if any
+    /// @param importedAt when the account was imported, if it was
+    /// @param consentStatement the merchant's statement for a consent imported without a date
+    /// @param advertising the marketing consent history, newest first
     record CustomerRecord(
             List<String> groups,
             @Nullable String note,
@@ -248,9 +260,14 @@ class CustomerRecordController {
             @Nullable ConsentStatement consentStatement,
             List<AdvertisingChoice> advertising) {}
 
+    /// A request to block an account.
+    ///
+    /// @param reason why the account is blocked
     record BlockReason(@NotBlank @Size(min = 1, max = 500) String reason) {}
 
-    /// @param note empty to delete it
+    /// A staff note about a customer.
+    ///
+    /// @param note the note text; empty to delete the note
     record CustomerNote(
             @NotNull
                     @Size(max = Member.NOTE_LENGTH_MAX)

@@ -25,11 +25,11 @@ class DirectoryController implements DirectoryApi {
     }
 
     @Operation(
-            summary = "List the ids of the members who match a filter",
+            summary = "List matching user IDs",
             description =
                     """
-                    order-service builds `GET /api/customers/directory` from this call and
-                    `POST /api/users/directory/entries`.
+                    order-service builds `GET /api/customers/directory` from this endpoint and `POST
+                    /api/users/directory/entries`.
                     """)
     @RolesAllowed("SUPPORT")
     @Override
@@ -67,9 +67,7 @@ class DirectoryController implements DirectoryApi {
                 };
     }
 
-    @Operation(
-            summary = "Get the directory's entries of some members",
-            description = "A request can name at most 100 ids.")
+    @Operation(summary = "Look up directory entries", description = "Accepts up to 100 IDs.")
     @RolesAllowed("SUPPORT")
     @Override
     public List<DirectoryEntry> directoryEntries(WantedEntries body) {

@@ -46,14 +46,15 @@ class GroupInvitationController {
     /// A request that is interrupted can be repeated, because a customer with a valid invitation
     /// gets no second one.
     ///
-    /// @param includeRefusing whether customers who have refused advertising are invited, too
+    /// @param id the customer group ID
+    /// @param includeRefusing whether to also invite customers who opted out of marketing
     @Operation(
-            summary = "Send a group the links that claim its imported accounts",
+            summary = "Send account invitations to a group",
             description =
                     """
-                    The link is mailed to the group's unclaimed accounts that are not blocked. The
-                    call leaves out those with a valid link from staff (`invitedBefore`), and by
-                    default those who have refused advertising (`refusing`).
+                    Emails a claim link to the group's unclaimed, unblocked accounts. Skips accounts
+                    with a valid staff invitation (`invitedBefore`) and, by default, those that
+                    opted out of marketing (`refusing`).
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes("404 NOT_FOUND")
@@ -94,9 +95,10 @@ class GroupInvitationController {
         REFUSING
     }
 
-    /// Counts the unclaimed accounts that are not blocked.
+    /// The result of inviting a group's unclaimed, unblocked accounts.
     ///
-    /// @param invitedBefore left out, because their last invitation is still valid
-    /// @param refusing left out, because they have refused advertising
+    /// @param invited the number of accounts invited
+    /// @param invitedBefore the number skipped because an earlier invitation is still valid
+    /// @param refusing the number skipped because they opted out of marketing
     record GroupInvitations(int invited, int invitedBefore, int refusing) {}
 }

@@ -33,10 +33,11 @@ class MemberSearchController implements MemberLookupApi {
     }
 
     /// Lets staff find a customer who has written to the shop, by the exact address.
+    ///
+    /// @param email the exact email address
     @Operation(
-            summary = "Find a member by e-mail address",
-            description =
-                    "The answer is a list that has the member with this address, or is empty.")
+            summary = "Find a user by email",
+            description = "Returns a list with the matching user, or an empty list.")
     @RolesAllowed({"CELLAR", "SUPPORT", "ACCOUNTING"})
     @GetMapping("/api/users")
     List<Profile> find(@RequestParam String email) {
@@ -47,11 +48,10 @@ class MemberSearchController implements MemberLookupApi {
 
     /// Lets staff find a customer who calls, by parts of the name or the address.
     @Operation(
-            summary = "Search for members by name or address",
+            summary = "Search users",
             description =
                     """
-                    The answer has at most 20 members whose name or e-mail address contains every
-                    word of `q`.
+                    Returns up to 20 users whose name or email address contains every word of `q`.
                     """)
     @RolesAllowed("SUPPORT")
     @GetMapping("/api/users/search")
@@ -60,11 +60,10 @@ class MemberSearchController implements MemberLookupApi {
     }
 
     @Operation(
-            summary = "Look up many members at once",
+            summary = "Look up users in bulk",
             description =
                     """
-                    The answer lists the members who have one of these addresses or ids. A request
-                    can name at most 1,000 of each.
+                    Returns the users that match up to 1,000 email addresses and 1,000 IDs.
                     """)
     @RolesAllowed({"SUPPORT", "ACCOUNTING"})
     @Override
@@ -80,5 +79,6 @@ class MemberSearchController implements MemberLookupApi {
                 .toList();
     }
 
+    /// @param q the words that the name or email address must contain
     record MemberSearch(@NotBlank @Size(max = 200) String q) {}
 }

@@ -58,12 +58,12 @@ class ClaimAccountController {
 
     /// The response does not tell whether there is such an account.
     @Operation(
-            summary = "Ask for the link that claims an imported account",
+            summary = "Request an account claim link",
             description =
                     """
-                    Send either `email` or `customerId`. The answer is 202 in any case. An unclaimed
-                    account is mailed the link `/claim?token=`, which is valid for seven days. An
-                    account gets at most five such links in a day.
+                    Send either `email` or `customerId`. Always returns 202. An unclaimed account is
+                    emailed a `/claim?token=` link, valid for seven days. Limited to five links per
+                    account per day.
                     """)
     @PermitAll
     @PostMapping
@@ -87,8 +87,8 @@ class ClaimAccountController {
 
     /// Fills the form of the page. This is a POST, so that the token is not part of a URL.
     @Operation(
-            summary = "Get the account that a link claims",
-            description = "The call changes nothing, so the link stays valid.")
+            summary = "Retrieve an account by claim token",
+            description = "Does not consume the token.")
     @PermitAll
     @ProblemCodes("400 INVALID_LINK")
     @PostMapping("/previews")
@@ -99,12 +99,12 @@ class ClaimAccountController {
 
     /// Also lifts this client's wait, because the owner may have tried passwords before.
     @Operation(
-            summary = "Claim an imported account with the token of its link",
+            summary = "Claim an imported account",
             description =
                     """
-                    The address is then confirmed, and the age still has to be checked. Without
-                    `advertising`, an imported consent stays. The answer is `EMAIL_TAKEN` if another
-                    account has confirmed the same mailbox.
+                    Confirms the email address, but does not verify age. Omit `advertising` to keep
+                    an imported consent. Returns `EMAIL_TAKEN` if another account has confirmed the
+                    same mailbox.
                     """)
     @PermitAll
     @ProblemCodes({
@@ -124,13 +124,32 @@ class ClaimAccountController {
         });
     }
 
+    /// A request for a link to claim an imported account, by either email address or customer ID.
+    ///
+    /// @param email the email address
+    /// @param customerId the customer ID
     record ClaimLinkRequest(@Nullable @MailAddress String email, @Nullable UUID customerId) {}
 
+    /// A request to look up an imported account by its claim token.
+    ///
+    /// @param token the token from the emailed link
     record ClaimToken(@NotNull Secret token) {}
 
-    /// @param advertising whether a consent was imported with the account
+    /// An imported account that can be claimed.
+    ///
+    /// @param email the email address
+    /// @param name the imported name
+    /// @param advertising whether marketing consent was imported with the account
     record AccountToClaim(String email, String name, boolean advertising) {}
 
+    /// A request to claim an imported account.
+    ///
+    /// @param token the token from the emailed link
+    /// @param password the new password
+    /// @param name the customer's name
+    /// @param locale the preferred language
+    /// @param advertising whether the customer consents to marketing; omit to keep an imported
+    ///   consent
     record AccountClaim(
             @NotNull Secret token,
             @NotNull @PasswordLength Secret password,

@@ -61,7 +61,7 @@ public class ClaimAccountHandler {
 
     /// Sends the link as one of many, in a mail that waits for more urgent ones.
     ///
-    /// @param member locked and unclaimed
+    /// @param member the member, which must be locked and unclaimed
     /// @return false if no link was sent, because the member has a valid one from staff
     public boolean inviteWithGroup(Member member) {
         return !tokens.hasLinkFromStaff(member.id(), Purpose.CLAIM_ACCOUNT)
@@ -97,7 +97,7 @@ public class ClaimAccountHandler {
                 .orElseThrow(AccountDeleted::new);
     }
 
-    /// @param advertising null to keep an imported consent as it is
+    /// @param advertising the marketing consent, or null to keep the imported one
     /// @throws ProblemException `INVALID_LINK`, or `EMAIL_TAKEN` if another member has confirmed
     ///   the same mailbox
     void claimByLink(
@@ -117,8 +117,8 @@ public class ClaimAccountHandler {
         }
     }
 
-    /// @param member locked; the caller has seen proof that the person reads its mailbox
-    /// @param language null to keep that of the import
+    /// @param member the locked member, whose mailbox ownership the caller has verified
+    /// @param language the language, or null to keep the imported one
     public void claim(Member member, String name, @Nullable Language language) {
         member.claim();
         member.changeProfile(name, language == null ? member.locale() : language);

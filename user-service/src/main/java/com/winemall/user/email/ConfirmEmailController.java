@@ -46,13 +46,13 @@ class ConfirmEmailController {
     /// Sends a link to the new address, which replaces the old one once it is confirmed. If the
     /// request names the current address, its link is sent again.
     @Operation(
-            summary = "Ask to change the member's e-mail address",
+            summary = "Request an email change",
             description =
                     """
-                    The address changes when the new one is confirmed, and the old address gets a
-                    notice. A `passwordless` member whose address is not confirmed sends no
-                    password. That member must instead use the first access token of a login through
-                    a provider, within 10 minutes, or gets `FRESH_LOGIN_REQUIRED`.
+                    The change takes effect when the new address is confirmed, and the old address
+                    is notified. A `passwordless` user with an unconfirmed address omits the
+                    password and must use the first access token of a provider login, within 10
+                    minutes; otherwise the request returns `FRESH_LOGIN_REQUIRED`.
                     """)
     @RolesAllowed("CUSTOMER")
     @ProblemCodes({
@@ -80,10 +80,10 @@ class ConfirmEmailController {
 
     /// Sends the link again that confirms the member's address.
     @Operation(
-            summary = "Send the confirmation link again",
+            summary = "Resend the confirmation email",
             description =
                     """
-                    The answer is 429 after five requests in a day, or after ten links were sent to
+                    Returns 429 after five requests in a day, or after ten links were sent to
                     unconfirmed addresses of the same mailbox.
                     """)
     @RolesAllowed("CUSTOMER")
@@ -96,14 +96,13 @@ class ConfirmEmailController {
     }
 
     @Operation(
-            summary = "Confirm an e-mail address with the token of its link",
+            summary = "Confirm an email address",
             description =
                     """
-                    The token is in the link `/confirm?token=`, which is mailed after a sign-up or a
-                    change of address. The answer is `EMAIL_TAKEN` also if another account has
-                    confirmed the same mailbox, where `a+x@` counts as `a@`. Until the address is
-                    confirmed, entries to sale events, coupon claims and backorders are refused with
-                    `EMAIL_NOT_CONFIRMED`.
+                    Takes the token from the `/confirm?token=` link emailed after sign-up or an
+                    email change. Returns `EMAIL_TAKEN` if another account has confirmed the same
+                    mailbox (`a+x@` counts as `a@`). Until confirmation, sale entries, coupon claims
+                    and backorders are rejected with `EMAIL_NOT_CONFIRMED`.
                     """)
     @PermitAll
     @ProblemCodes({"400 INVALID_LINK", "409 EMAIL_TAKEN"})
@@ -113,9 +112,17 @@ class ConfirmEmailController {
         confirmEmail.confirm(body.token());
     }
 
+    /// A request to change the email address.
+    ///
+    /// @param email the new email address
+    /// @param password the current password; omitted by a passwordless user with an unconfirmed
+    ///   address
     record ChangeEmail(
             @NotNull @MailAddress String email,
             @Nullable @PasswordLength(min = 1) Secret password) {}
 
+    /// A request to confirm an email address.
+    ///
+    /// @param token the token from the emailed link
     record Confirmation(@NotNull Secret token) {}
 }

@@ -147,7 +147,7 @@ public class ConfirmEmailHandler {
         confirm(member, new EmailAddress(link.email()));
     }
 
-    /// @param member locked, or new
+    /// @param member the member, which must be locked or new
     public void confirm(Member member, EmailAddress email) {
         emailLocks.claimForConfirmation(member, email);
         boolean changed = !member.email().equals(email.value());

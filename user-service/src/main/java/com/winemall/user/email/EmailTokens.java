@@ -41,7 +41,7 @@ public class EmailTokens implements RetentionPolicyProvider {
     /// Only links that are mailed count. So a member who is refused has several valid links in the
     /// mailbox, whoever asked for them.
     ///
-    /// @param mailboxQuota takes the link from the [MailboxQuota], if that applies
+    /// @param mailboxQuota a callback that takes the link from the [MailboxQuota], if that applies
     /// @return empty if the member or the mailbox has had too many links
     public Optional<Secret> create(
             CustomerId customerId,
@@ -162,6 +162,6 @@ public class EmailTokens implements RetentionPolicyProvider {
         }
     }
 
-    /// @param email where the link was sent
+    /// @param email the address that the link was sent to
     record EmailToken(UUID customerId, String email) {}
 }

@@ -24,7 +24,7 @@ public class PasswordChanges {
         this.tokens = tokens;
     }
 
-    /// @param member locked; the caller stores it afterwards
+    /// @param member the locked member, which the caller saves afterwards
     public void change(Member member, String newHash) {
         recovery.recover(member);
         member.changePassword(newHash);

@@ -76,11 +76,11 @@ class ResetPasswordController {
 
     /// The response does not tell whether the address has an account.
     @Operation(
-            summary = "Ask for a link that resets a password",
+            summary = "Request a password reset",
             description =
                     """
-                    The answer is 202 for any address. A member is mailed the link `/reset?token=`,
-                    and an unclaimed account the link `/claim?token=`.
+                    Returns 202 for any address. Emails a `/reset?token=` link to a registered user,
+                    or a `/claim?token=` link to an unclaimed account.
                     """)
     @PermitAll
     @PostMapping
@@ -121,8 +121,8 @@ class ResetPasswordController {
     ///
     /// @throws ProblemException `INVALID_LINK`
     @Operation(
-            summary = "Set a new password with the token of such a link",
-            description = "All logins of the member end.")
+            summary = "Reset a password",
+            description = "Takes the token from the reset link, and revokes all sessions.")
     @PermitAll
     @ProblemCodes({"400 INVALID_LINK", "400 PASSWORD_TOO_COMMON"})
     @PutMapping
@@ -141,7 +141,14 @@ class ResetPasswordController {
         });
     }
 
+    /// A request for a password reset link.
+    ///
+    /// @param email the email address
     record Forgotten(@NotNull @MailAddress String email) {}
 
+    /// A request to reset a password.
+    ///
+    /// @param token the token from the emailed link
+    /// @param password the new password
     record Reset(@NotNull Secret token, @NotNull @PasswordLength Secret password) {}
 }

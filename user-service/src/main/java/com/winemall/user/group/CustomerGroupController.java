@@ -42,8 +42,8 @@ class CustomerGroupController {
     }
 
     @Operation(
-            summary = "List the groups of customers",
-            description = "`consenting` counts the members who may be sent advertising.")
+            summary = "List customer groups",
+            description = "`consenting` counts the members who may be sent marketing emails.")
     @RolesAllowed("SUPPORT")
     @GetMapping
     List<CustomerGroup> customerGroups() {
@@ -51,11 +51,10 @@ class CustomerGroupController {
     }
 
     @Operation(
-            summary = "Create a group of customers",
+            summary = "Create a customer group",
             description =
                     """
-                    A name has up to 60 characters. It is taken even if another group has it in
-                    different upper and lower case.
+                    The name can be up to 60 characters and must be unique, ignoring case.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes("409 GROUP_NAME_TAKEN")
@@ -70,12 +69,12 @@ class CustomerGroupController {
         return new CustomerGroup(groups.create(name).value(), name, 0, 0);
     }
 
+    /// @param id the customer group ID
     @Operation(
-            summary = "Rename a group of customers",
+            summary = "Rename a customer group",
             description =
                     """
-                    A name has up to 60 characters. It is taken even if another group has it in
-                    different upper and lower case.
+                    The name can be up to 60 characters and must be unique, ignoring case.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes({"404 NOT_FOUND", "409 GROUP_NAME_TAKEN"})
@@ -90,12 +89,13 @@ class CustomerGroupController {
         groups.rename(group, name);
     }
 
+    /// @param id the customer group ID
     @Operation(
-            summary = "Delete a group of customers",
+            summary = "Delete a customer group",
             description =
                     """
-                    The accounts of its members stay. A tier of a sale event whose group does not
-                    exist has no customers.
+                    Member accounts are kept. A sale tier that refers to the deleted group matches
+                    no customers.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes("404 NOT_FOUND")
@@ -105,9 +105,8 @@ class CustomerGroupController {
         groups.delete(lock(id));
     }
 
-    @Operation(
-            summary = "List the customers in a group",
-            description = "The members are ordered by name.")
+    /// @param id the customer group ID
+    @Operation(summary = "List group members", description = "Returns members sorted by name.")
     @RolesAllowed("SUPPORT")
     @ProblemCodes("404 NOT_FOUND")
     @GetMapping("/{id}/members")
@@ -115,12 +114,13 @@ class CustomerGroupController {
         return groups.membersOf(existing(id));
     }
 
+    /// @param id the customer group ID
     @Operation(
-            summary = "Add customers to a group, or remove them",
+            summary = "Add or remove group members",
             description =
                     """
-                    Each list has at most 1,000 ids, and unknown ids are ignored. A customer can be
-                    in 20 groups. The change appears in a member's access token after the next
+                    Each list accepts up to 1,000 IDs; unknown IDs are ignored. A customer can
+                    belong to up to 20 groups. Access tokens reflect the change after the next
                     refresh.
                     """)
     @RolesAllowed("ADMIN")
@@ -153,9 +153,16 @@ class CustomerGroupController {
         return new ProblemException(UserProblem.GROUP_NAME_TAKEN, "Choose another name");
     }
 
+    /// A request to create or rename a customer group.
+    ///
+    /// @param name the group name, which must be unique ignoring case
     record GroupName(
             @NotNull @PersonName @Size(max = CustomerGroups.NAME_LENGTH_MAX) String name) {}
 
+    /// A group membership update.
+    ///
+    /// @param add the IDs of the customers to add
+    /// @param remove the IDs of the customers to remove
     record GroupChange(
             @Nullable @Size(max = 1_000) List<@NotNull UUID> add,
             @Nullable @Size(max = 1_000) List<@NotNull UUID> remove) {}

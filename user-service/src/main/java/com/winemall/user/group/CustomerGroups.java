@@ -164,8 +164,18 @@ public class CustomerGroups {
                 .list();
     }
 
+    /// A member of a customer group.
+    ///
+    /// @param id the customer ID
+    /// @param email the email address
+    /// @param name the customer's name
     public record GroupMember(UUID id, String email, String name) {}
 
-    /// @param consenting how many of the members may be sent advertising
+    /// A customer group.
+    ///
+    /// @param id the group ID
+    /// @param name the group name
+    /// @param members the number of members
+    /// @param consenting the number of members who may be sent marketing emails
     record CustomerGroup(UUID id, String name, int members, int consenting) {}
 }

@@ -13,7 +13,7 @@ public interface AdultCheck {
 
     /// Answers within seconds.
     ///
-    /// @param token that the agency gave the member's browser
+    /// @param token the token that the agency gave the member's browser
     Answer identify(CustomerId member, String token);
 
     /// Tests the connection to the agency and the shop's key, without identifying a person.

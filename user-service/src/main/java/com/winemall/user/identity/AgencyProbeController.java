@@ -21,7 +21,7 @@ class AgencyProbeController {
     }
 
     @Operation(
-            summary = "Ask the identification agency whether it accepts the shop's key",
+            summary = "Test the identity verification provider",
             description = "`state` is `WORKS`, `NOT_SET_UP`, `KEY_REFUSED` or `NO_ANSWER`.")
     @RolesAllowed("ADMIN")
     @GetMapping("/api/opening/identification")

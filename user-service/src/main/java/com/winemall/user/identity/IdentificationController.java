@@ -45,11 +45,11 @@ class IdentificationController {
 
     /// How the member's browser opens the agency's window.
     @Operation(
-            summary = "Get the parameters for the identification agency's window",
+            summary = "Start age verification",
             description =
                     """
-                    The `parameters` are for the agency's script, and the simulator has none. The
-                    answer is 503 also if the shop has no agency.
+                    Returns the `parameters` for the identity verification provider's script; the
+                    simulator has none. Returns 503 if no provider is configured.
                     """)
     @RolesAllowed("CUSTOMER")
     @GetMapping("/api/users/me/identification")
@@ -61,17 +61,17 @@ class IdentificationController {
     /// There is no transaction here, so that no database connection is held while the agency is
     /// called.
     @Operation(
-            summary = "Prove the member's age",
+            summary = "Complete age verification",
             description =
                     """
-                    The member is then `adult`. Unless the setting `age.adultCheck` is `OFF`, a
-                    member's orders are refused with `ADULT_CHECK_REQUIRED` until this check is
-                    passed. If one person has several accounts, only one of them counts in each sale
-                    event and campaign, and the others get `INELIGIBLE` there.
+                    Marks the user as `adult`. Until then, orders are rejected with
+                    `ADULT_CHECK_REQUIRED`, unless `age.adultCheck` is `OFF`. If a person has
+                    several accounts, only one is eligible for each sale event and campaign; the
+                    others receive `INELIGIBLE`.
 
-                    `UNDER_AGE` also ends a consent to advertising. `IDENTIFICATION_INCOMPLETE`
-                    means that the certificate gives no connecting information (CI), and that
-                    another certificate may work.
+                    `UNDER_AGE` also withdraws marketing consent. `IDENTIFICATION_INCOMPLETE` means
+                    that the certificate has no connecting information (CI); another certificate may
+                    work.
                     """)
     @RolesAllowed("CUSTOMER")
     @ProblemCodes({"403 UNDER_AGE", "422 IDENTIFICATION_INCOMPLETE"})
@@ -112,7 +112,13 @@ class IdentificationController {
                 "The identification agency cannot be reached; try again");
     }
 
+    /// The configuration of the identity verification window.
+    ///
+    /// @param parameters the parameters for the provider's script; empty for the simulator
     record IdentificationWindow(Map<String, String> parameters) {}
 
+    /// A request to complete age verification.
+    ///
+    /// @param token the token from the identity verification provider
     record Identification(@NotNull Secret token) {}
 }

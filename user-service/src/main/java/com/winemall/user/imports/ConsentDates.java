@@ -33,7 +33,7 @@ final class ConsentDates {
 
     private ConsentDates() {}
 
-    /// @param zone of a time without an offset
+    /// @param zone the time zone for times without an offset
     /// @return empty if the text is not a date in the past
     static Optional<Instant> read(String text, ZoneId zone, Instant now) {
         return FORMS.stream()

@@ -112,9 +112,9 @@ final class CustomerFile {
     private final @Nullable ConsentStatement statement;
     private final ImportReport report;
 
-    /// @param zone of the dates in the file
-    /// @param statement covers the consents for which the file has no date
-    /// @param report gets a remark for everything that cannot be read
+    /// @param zone the time zone of the dates in the file
+    /// @param statement the statement that covers the consents for which the file has no date
+    /// @param report the report that collects parse errors
     CustomerFile(
             ZoneId zone, Instant now, @Nullable ConsentStatement statement, ImportReport report) {
         this.zone = zone;
@@ -215,7 +215,7 @@ final class CustomerFile {
 
     /// A Korean name begins with the family name, and has no space.
     ///
-    /// @param name may be the whole name already
+    /// @param name the given name, or possibly the full name
     private static String fullName(String name, String last) {
         if (HANGUL.matcher(name + last).matches()) {
             return name.startsWith(last) && name.length() >= last.length() + 2 ? name : last + name;

@@ -57,10 +57,10 @@ class CustomerImportController {
     }
 
     @Operation(
-            summary = "Show the columns of a file of customers",
+            summary = "Preview a customer file's columns",
             description =
                     """
-                    The call changes nothing, and answers how the file would be read. The fields are
+                    Returns the detected column mapping, without importing anything. The fields are
                     `email`, which is required, `name`, `lastName`, `language`, `groups`, `note`,
                     `consent`, `consentAt` and `unsubscribedAt`.
                     """)
@@ -72,36 +72,39 @@ class CustomerImportController {
 
     /// Importing the same file again changes nothing.
     ///
-    /// @param group the name of a group that all customers join; it is created if need be
-    /// @param locale of customers for whom the file names no language; by default the shop's
-    ///   country decides
-    /// @param consentsGivenWhere with `consentsGivenUntil`, the merchant's [ConsentStatement]
+    /// @param group the name of a group to add all customers to; created if necessary
+    /// @param locale the language for rows without one; the default depends on the shop's country
+    /// @param consentsGivenWhere where undated marketing consents were collected; requires
+    ///   `consentsGivenUntil`
+    /// @param consentsGivenUntil the last day on which undated consents were collected; requires
+    ///   `consentsGivenWhere`
+    /// @param dryRun whether to report the result without importing anything
     @Operation(
-            summary = "Import a file of customers",
+            summary = "Import customers",
             description =
                     """
-                    The body is a file. The import sends no mail, stores 500 rows at a time, and
-                    changes nothing if it is repeated. All customers join the group with the name
-                    `group`, which is created if need be. A file can name 100 groups. An imported
-                    account is *unclaimed* until its owner has proved that they read its mailbox. It
-                    can be in groups and on the list of an allocation, but it has no login.
+                    The body is a file. The import is idempotent, sends no email and commits in
+                    batches of 500 rows. All customers join the group named in `group`, which is
+                    created if necessary. A file can name up to 100 groups. An imported account is
+                    *unclaimed* until its owner verifies the email address. It can be in groups and
+                    on allocation lists, but cannot log in.
 
-                    `consentsGivenWhere` (up to 200 characters) and `consentsGivenUntil` (a day,
-                    today at the latest) are given together. They are the merchant's statement, with
-                    which a consent without a date is imported. A refusal ends a consent even if its
-                    row is left out, unless the member has agreed in the shop more than a day after
-                    its date.
+                    `consentsGivenWhere` (up to 200 characters) and `consentsGivenUntil` (a date, no
+                    later than today) must be sent together. They are the merchant's statement,
+                    which allows undated consents to be imported. An opt-out withdraws consent even
+                    if its row is skipped, unless the customer opted in through the shop more than a
+                    day after its date.
 
-                    The answer has the first 100 rows of each remark:
+                    The response includes the first 100 rows of each remark:
 
                     - A row is not imported with `NO_ADDRESS`, `LEFT`, `NOT_CONFIRMED` or
                       `SAME_MAILBOX`.
-                    - Only a part of the row is left out with `UNUSABLE_NAME`,
-                      `CONSENT_WITHOUT_DATE`, `UNREADABLE_DATE`, `UNKNOWN_ANSWER`, `AGREED_SINCE`,
-                      `DECIDED_SINCE`, `GROUP_LEFT_OUT` or `NOTE_LEFT_OUT`.
+                    - A row is partially imported with `UNUSABLE_NAME`, `CONSENT_WITHOUT_DATE`,
+                      `UNREADABLE_DATE`, `UNKNOWN_ANSWER`, `AGREED_SINCE`, `DECIDED_SINCE`,
+                      `GROUP_LEFT_OUT` or `NOTE_LEFT_OUT`.
                     - `REPEATED`, `CONSENT_ENDED`, `CONSENT_ENDED_BY_UNKNOWN_ANSWER` and
-                      `OLD_CONSENT` are only for information. An answer that is not understood ends
-                      a consent like a refusal, so look for that remark in a dry run.
+                      `OLD_CONSENT` are informational. An unrecognised consent value is treated as
+                      an opt-out, so look for that remark in a dry run.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes({"409 EMAIL_TAKEN", "409 TOO_MANY_GROUPS"})

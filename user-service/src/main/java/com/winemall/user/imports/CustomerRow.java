@@ -12,12 +12,12 @@ import org.jspecify.annotations.Nullable;
 
 /// What a file says about one customer.
 ///
-/// @param name null if the file has none
-/// @param language null if the file has none
-/// @param groups their names
-/// @param note empty if the file has none
+/// @param name the name, or null if the file has none
+/// @param language the language, or null if the file has none
+/// @param groups the group names
+/// @param note the note; empty if the file has none
 /// @param consentAt when the customer agreed to advertising; null if the file does not show that
-/// @param statement null unless the date of the consent comes from the merchant's statement
+/// @param statement the merchant's statement, if it supplies the consent date
 /// @param refusedAt when the customer refused advertising; null if the file does not show that
 /// @param hasUnknownAnswer whether a column about advertising has a value that is not understood
 record CustomerRow(

@@ -95,7 +95,7 @@ class ImportCustomersHandler {
     }
 
     /// @param group the name of a group that all customers of the file join
-    /// @param language of new accounts for which the file has none
+    /// @param language the default language for new accounts
     /// @param dryRun whether to report only
     record Options(@Nullable String group, Language language, boolean dryRun) {}
 

@@ -48,17 +48,28 @@ final class ImportReport {
         return new ImportedCustomers(added, updated, unchanged, consents, all);
     }
 
-    /// @param added new accounts
-    /// @param updated accounts that existed, and got a group, a note, a name or a decision about
-    ///   advertising
-    /// @param consents the consents to advertising that were imported
+    /// The result of a customer import.
+    ///
+    /// @param added the number of accounts created
+    /// @param updated the number of existing accounts that received a group, note, name or
+    ///   marketing preference
+    /// @param unchanged the number of accounts left unchanged
+    /// @param consents the number of marketing consents imported
+    /// @param remarks the errors and warnings, grouped by code
     record ImportedCustomers(
             int added, int updated, int unchanged, int consents, List<CustomerRemark> remarks) {}
 
-    /// @param leftOut whether nothing of these rows was imported, except for a refusal
-    /// @param rows the first hundred of them
+    /// The customer import rows that share an error or warning.
+    ///
+    /// @param remark the error or warning code
+    /// @param leftOut whether the rows were skipped, apart from any marketing opt-out
+    /// @param count the number of affected rows
+    /// @param rows the first 100 affected rows
     record CustomerRemark(Remark remark, boolean leftOut, int count, List<NamedRow> rows) {}
 
-    /// @param row as a spreadsheet numbers it
+    /// A row of a customer import.
+    ///
+    /// @param row the spreadsheet row number, starting at 1
+    /// @param email the email address
     record NamedRow(int row, String email) {}
 }

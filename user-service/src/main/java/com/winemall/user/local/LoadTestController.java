@@ -121,8 +121,8 @@ class LoadTestController {
     }
 
     /// @param logins how many of them, from the first, also get a refresh token
-    /// @param name of each of them; without it they are numbered
-    /// @param locale of each of them; without it they take the shop's languages in turn
+    /// @param name the name for every account; numbered by default
+    /// @param locale the language for every account; by default, the shop's languages in rotation
     record Wanted(
             @NotNull @Min(1) @Max(10_000) Integer count,
             @Nullable @Min(0) Integer logins,

@@ -33,14 +33,14 @@ class AuthController {
     }
 
     @Operation(
-            summary = "Log in with a password, and get tokens",
+            summary = "Log in",
             description =
                     """
-                    An access token is valid for 15 minutes, and a refresh token for 30 days. If the
-                    password is right and the account has a second factor, a missing `code` gets
-                    `CODE_REQUIRED`, and a wrong one `WRONG_SECOND_FACTOR`. After 5 wrong passwords
-                    in a row, the client gets `LOGIN_LOCKED` with `Retry-After`, and has to wait 30
-                    seconds the first time.
+                    Returns a JWT access token, valid for 15 minutes, and a refresh token, valid for
+                    30 days. With two-factor authentication and a correct password, a missing `code`
+                    returns `CODE_REQUIRED` and an incorrect one `WRONG_SECOND_FACTOR`. After 5
+                    consecutive incorrect passwords, the client receives `LOGIN_LOCKED` with
+                    `Retry-After`; the first lockout lasts 30 seconds.
                     """)
     @PermitAll
     @ProblemCodes({
@@ -56,13 +56,12 @@ class AuthController {
     }
 
     @Operation(
-            summary = "Exchange a refresh token for new tokens",
+            summary = "Refresh tokens",
             description =
                     """
-                    The answer has a new refresh token. A token that was used before gets
-                    `REFRESH_REUSED`, which ends the login, and an unknown or expired one gets
-                    `BAD_CREDENTIALS`. A login is renewed for at most 90 days, and that of staff for
-                    12 hours.
+                    Rotates the refresh token. Reusing a token returns `REFRESH_REUSED` and revokes
+                    the session. An unknown or expired token returns `BAD_CREDENTIALS`. Sessions can
+                    be refreshed for up to 90 days, or 12 hours for staff.
                     """)
     @PermitAll
     @ProblemCodes({"401 BAD_CREDENTIALS", "401 REFRESH_REUSED"})
@@ -72,8 +71,8 @@ class AuthController {
     }
 
     @Operation(
-            summary = "End the login of a refresh token",
-            description = "The access tokens of this login end with it.")
+            summary = "Log out",
+            description = "Revokes the refresh token's session and its access tokens.")
     @PermitAll
     @PostMapping("/logout")
     @ResponseStatus(HttpStatus.NO_CONTENT)
@@ -81,5 +80,8 @@ class AuthController {
         sessions.end(body.refreshToken());
     }
 
+    /// A request to refresh or end a session.
+    ///
+    /// @param refreshToken the session's refresh token
     record RefreshToken(@NotNull Secret refreshToken) {}
 }

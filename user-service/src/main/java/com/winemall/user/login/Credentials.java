@@ -6,10 +6,11 @@ import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import org.jspecify.annotations.Nullable;
 
-/// What a member logs in with. The syntax of the address is not checked: an invalid one is answered
-/// like an unknown one.
+/// Login credentials. A malformed email address gets the same response as an unknown one.
 ///
-/// @param code of the second factor, if the member has one
+/// @param email the email address
+/// @param password the current password
+/// @param code the two-factor authentication code, if enabled for the account
 record Credentials(
         @NotNull @Size(min = 1, max = 254) String email,
         @NotNull @PasswordLength(min = 1) Secret password,

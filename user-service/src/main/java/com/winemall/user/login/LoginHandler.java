@@ -55,13 +55,13 @@ class LoginHandler {
         });
     }
 
-    /// @param member locked
+    /// @param member the locked member
     TokenPair loginFrom(String provider, Member member) {
         var session = open(AccountBlocked.check(member), provider, provider);
         return pair(accessTokens.issueAfterProviderLogin(member, session), session.refreshToken());
     }
 
-    /// @param member locked
+    /// @param member the locked member
     TokenPair loginWithPasskey(Member member) {
         return tokens(member, open(AccountBlocked.check(member), null, "passkey"));
     }
@@ -86,8 +86,11 @@ class LoginHandler {
                 accessToken.value(), "Bearer", accessToken.expiresIn().toSeconds(), refreshToken);
     }
 
-    /// The response to a login or a refresh.
+    /// The tokens issued by a login or refresh.
     ///
-    /// @param expiresIn seconds until the access token expires
+    /// @param accessToken the JWT to send in the `Authorization` header
+    /// @param tokenType the token type, always `Bearer`
+    /// @param expiresIn the access token's lifetime, in seconds
+    /// @param refreshToken the single-use token for obtaining the next token pair
     record TokenPair(Secret accessToken, String tokenType, long expiresIn, Secret refreshToken) {}
 }

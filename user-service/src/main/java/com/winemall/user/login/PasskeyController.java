@@ -61,12 +61,12 @@ class PasskeyController {
     }
 
     @Operation(
-            summary = "Begin a login with a passkey",
+            summary = "Start a passkey login",
             description =
                     """
-                    The answer is for `navigator.credentials.get`. Give the UTF-8 bytes of
-                    `challenge` to the device, and send the text back with its answer. A challenge
-                    counts once, within 10 minutes.
+                    Returns options for `navigator.credentials.get`. Pass the UTF-8 bytes of
+                    `challenge` to the authenticator, and send the original string back with its
+                    response. A challenge is single-use and expires after 10 minutes.
                     """)
     @PermitAll
     @PostMapping(LOGIN + "/challenge")
@@ -75,13 +75,12 @@ class PasskeyController {
     }
 
     @Operation(
-            summary = "Log a browser in with a passkey",
+            summary = "Log in with a passkey",
             description =
                     """
-                    A passkey is a discoverable credential of WebAuthn, whose device has to verify
-                    its user. It needs neither a password nor a code. The answer has the cookies of
-                    a login. Send the `challenge` as it was given, and all other bytes in base64url
-                    without padding.
+                    A passkey is a discoverable WebAuthn credential with user verification, so no
+                    password or code is required. The response sets the session cookies. Send
+                    `challenge` unchanged, and all binary values in unpadded base64url.
                     """)
     @PermitAll
     @ProblemCodes({"401 PASSKEY_REFUSED", "401 PASSKEY_UNKNOWN", "403 ACCOUNT_BLOCKED"})
@@ -95,11 +94,11 @@ class PasskeyController {
     }
 
     @Operation(
-            summary = "List the member's passkeys",
+            summary = "List your passkeys",
             description =
                     """
-                    The oldest passkey comes first. A new password removes all passkeys, and so does
-                    each change of the second factor that ends logins.
+                    Returns passkeys, oldest first. A password change removes all passkeys, as does
+                    any two-factor authentication change that revokes sessions.
                     """)
     @RolesAllowed("CUSTOMER")
     @GetMapping(OWN)
@@ -108,16 +107,17 @@ class PasskeyController {
     }
 
     @Operation(
-            summary = "Begin to add a passkey",
+            summary = "Start passkey registration",
             description =
                     """
-                    The answer is for `navigator.credentials.create`. Give the UTF-8 bytes of
-                    `challenge` to the device, and send the text back with its answer. A challenge
-                    counts once, within 10 minutes. A member can have ten passkeys.
+                    Returns options for `navigator.credentials.create`. Pass the UTF-8 bytes of
+                    `challenge` to the authenticator, and send the original string back with its
+                    response. A challenge is single-use and expires after 10 minutes. A user can
+                    have up to ten passkeys.
 
-                    The password and the code are checked as in a login. A `passwordless` member
-                    sends no password, and needs the first access token of a login through a
-                    provider, within 10 minutes.
+                    The password and code are verified as for a login. A `passwordless` user omits
+                    the password and must use the first access token of a provider login, within 10
+                    minutes.
                     """)
     @RolesAllowed("CUSTOMER")
     @ProblemCodes({
@@ -144,12 +144,12 @@ class PasskeyController {
     }
 
     @Operation(
-            summary = "Add a passkey",
+            summary = "Register a passkey",
             description =
                     """
-                    This finishes what `POST /api/users/me/passkeys/challenge` has begun, and the
-                    member gets a notice by mail. A name has up to 60 characters. Bytes are in
-                    base64url without padding.
+                    Completes the registration started by `POST /api/users/me/passkeys/challenge`
+                    and notifies the user by email. The name can be up to 60 characters. Send binary
+                    values in unpadded base64url.
                     """)
     @RolesAllowed("CUSTOMER")
     @ProblemCodes({"401 PASSKEY_REFUSED", "403 ACCOUNT_BLOCKED", "409 TOO_MANY_PASSKEYS"})
@@ -160,12 +160,14 @@ class PasskeyController {
     }
 
     /// This needs no code, because the app may be on the device that was lost.
+    ///
+    /// @param id the passkey ID
     @Operation(
-            summary = "Remove a passkey",
+            summary = "Delete a passkey",
             description =
                     """
-                    The member's other logins end. A `passwordless` member sends no password, and
-                    needs the first access token of a login through a provider, within 10 minutes.
+                    Also revokes the user's other sessions. A `passwordless` user omits the password
+                    and must use the first access token of a provider login, within 10 minutes.
                     """)
     @RolesAllowed("CUSTOMER")
     @ProblemCodes({
@@ -190,13 +192,30 @@ class PasskeyController {
         }
     }
 
+    /// The WebAuthn options for a passkey login.
+    ///
+    /// @param challenge the challenge issued by the server; valid once, for 10 minutes
+    /// @param rpId the WebAuthn relying party ID
     record PasskeyChallenge(String challenge, String rpId) {}
 
+    /// The WebAuthn options for registering a passkey.
+    ///
+    /// @param challenge the challenge issued by the server; valid once, for 10 minutes
+    /// @param rpId the WebAuthn relying party ID
+    /// @param userHandle the WebAuthn user handle, in base64url
+    /// @param algorithms the accepted COSE algorithm identifiers
     record PasskeyOptions(
             String challenge, String rpId, String userHandle, List<Long> algorithms) {}
 
+    /// The credentials required to register a passkey.
+    ///
+    /// @param password the current password; omitted by passwordless users
+    /// @param code the two-factor authentication code, if enabled for the account
     record PasskeyProof(
             @Nullable @PasswordLength(min = 1) Secret password, @Nullable Secret code) {}
 
+    /// A request to delete a passkey.
+    ///
+    /// @param password the current password; omitted by passwordless users
     record PasskeyRemoval(@Nullable @PasswordLength(min = 1) Secret password) {}
 }

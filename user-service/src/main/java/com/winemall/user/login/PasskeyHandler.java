@@ -84,7 +84,8 @@ class PasskeyHandler {
         });
     }
 
-    /// @param member has just shown the password, or has none and has just come from a provider
+    /// @param member the member, who has just reauthenticated with a password or, if passwordless,
+    ///   a provider
     /// @throws ProblemException `EMAIL_NOT_CONFIRMED`, `TOO_MANY_PASSKEYS`, or a refusal of the
     ///   code
     String challengeToAdd(Member member, @Nullable Secret code) {
@@ -114,7 +115,7 @@ class PasskeyHandler {
 
     /// Also ends the member's other logins, because a lost device may be logged in.
     ///
-    /// @param loginId of the caller
+    /// @param loginId the caller's session ID
     /// @return whether the member had this passkey
     boolean remove(CustomerId id, UUID passkeyId, @Nullable String loginId) {
         return transaction.execute(_ -> {

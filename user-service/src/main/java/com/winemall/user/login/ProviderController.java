@@ -63,8 +63,8 @@ class ProviderController {
     }
 
     @Operation(
-            summary = "List the login providers",
-            description = "These are the shop's OpenID Connect providers.")
+            summary = "List login providers",
+            description = "Returns the configured OpenID Connect providers.")
     @PermitAll
     @GetMapping("/api/login-providers")
     List<LoginProvider> loginProviders() {
@@ -73,11 +73,12 @@ class ProviderController {
                 .toList();
     }
 
+    /// @param id the provider ID
     @Operation(
-            summary = "Begin a login at a provider",
+            summary = "Start a provider login",
             description =
                     """
-                    Send the browser to `url`, the provider's page, which sends it back to
+                    Redirect the browser to `url`. The provider redirects back to
                     `/login/{id}?code=&state=`.
                     """)
     @PermitAll
@@ -90,15 +91,16 @@ class ProviderController {
         return new ProviderPage(authorization.url().value());
     }
 
+    /// @param id the provider ID
     @Operation(
-            summary = "Finish a login at a provider",
+            summary = "Complete a provider login",
             description =
                     """
-                    The browser that began the login can call this once, within 10 minutes. The
-                    outcome `LOGGED_IN` comes with the cookies. `ADDRESS_KNOWN` means that an
-                    account has this address, or that a new password has removed the account's link
-                    to the provider. Otherwise the outcome is `UNKNOWN`. Staff and members with a
-                    second factor get `PASSWORD_REQUIRED`.
+                    The browser that started the login can call this once, within 10 minutes. The
+                    outcome `LOGGED_IN` sets the session cookies. `ADDRESS_KNOWN` means that an
+                    account has this address, or that a password change removed the account's link
+                    to the provider. Otherwise the outcome is `UNKNOWN`. Staff and users with
+                    two-factor authentication receive `PASSWORD_REQUIRED`.
                     """)
     @PermitAll
     @ProblemCodes({
@@ -135,13 +137,13 @@ class ProviderController {
     }
 
     @Operation(
-            summary = "Create an account for a provider's login",
+            summary = "Sign up with a provider",
             description =
                     """
-                    This is for the browser that `POST /api/session/providers/{id}/code` did not log
-                    in. It is then logged in to a new account, whose profile has
-                    `passwordless: true` until a password is set through a reset. If the provider
-                    has confirmed the address of an unclaimed account, the call claims that account.
+                    Use this when `POST /api/session/providers/{id}/code` did not log the browser
+                    in. Creates an account and logs in. The profile has `passwordless: true` until a
+                    password is set through a reset. If the provider has verified an unclaimed
+                    account's email address, that account is claimed instead.
                     """)
     @PermitAll
     @ProblemCodes({
@@ -169,12 +171,11 @@ class ProviderController {
     }
 
     @Operation(
-            summary = "Link a provider's login to an existing account",
+            summary = "Link a login provider",
             description =
                     """
-                    This is for the browser that `POST /api/session/providers/{id}/code` did not log
-                    in. It sends the address and the password of the existing account, and is then
-                    logged in to it.
+                    Use this when `POST /api/session/providers/{id}/code` did not log the browser
+                    in. Send an existing account's email address and password to link it and log in.
                     """)
     @PermitAll
     @ProblemCodes({
@@ -197,18 +198,21 @@ class ProviderController {
     }
 
     @Operation(
-            summary = "List the providers that are linked to the account",
-            description = "Setting a new password removes all links to providers.")
+            summary = "List linked login providers",
+            description = "A password change removes all provider links.")
     @RolesAllowed("CUSTOMER")
     @GetMapping("/api/users/me/providers")
     List<ProviderLink> providerLinks(Caller caller) {
         return links.of(caller.id());
     }
 
+    /// @param id the provider ID
     @Operation(
-            summary = "Unlink a provider from the account",
+            summary = "Unlink a login provider",
             description =
-                    "The call needs the member's password. The logins through that provider end.")
+                    """
+                    Requires the password. Revokes the sessions created through the provider.
+                    """)
     @RolesAllowed("CUSTOMER")
     @ProblemCodes({"401 BAD_CREDENTIALS", "403 ACCOUNT_BLOCKED", "429 LOGIN_LOCKED"})
     @DeleteMapping("/api/users/me/providers/{id}")
@@ -230,10 +234,22 @@ class ProviderController {
         SessionCookies.clearPending(request, response);
     }
 
+    /// An OpenID Connect login provider.
+    ///
+    /// @param id the provider ID
+    /// @param name the display name
+    /// @param nameKo the display name in Korean
     record LoginProvider(String id, String name, String nameKo) {}
 
+    /// The redirect that starts a provider login.
+    ///
+    /// @param url the provider's authorisation URL
     record ProviderPage(String url) {}
 
+    /// The callback parameters of a provider login.
+    ///
+    /// @param code the OAuth authorisation code
+    /// @param state the OAuth state value
     record ProviderCode(
             @NotBlank @Size(max = 4096) String code, @NotBlank @Size(max = 256) String state) {
 
@@ -243,7 +259,12 @@ class ProviderController {
         }
     }
 
-    /// @param name as the provider has it; like `email`, it prefills the form that follows
+    /// The result of a provider login.
+    ///
+    /// @param outcome the result: `LOGGED_IN`, `ADDRESS_KNOWN` if an existing account can be
+    ///   linked, or `UNKNOWN`
+    /// @param name the name from the provider, to prefill the next form
+    /// @param email the email address from the provider, to prefill the next form
     record ProviderLogin(Outcome outcome, @Nullable String name, @Nullable String email) {}
 
     enum Outcome {
@@ -254,15 +275,28 @@ class ProviderController {
         UNKNOWN
     }
 
+    /// A request to create an account from a provider login.
+    ///
+    /// @param email the email address
+    /// @param name the user's name
+    /// @param locale the preferred language
+    /// @param advertising whether the user opted in to marketing emails
     record ProviderSignUp(
             @NotNull @MailAddress String email,
             @NotNull @PersonName String name,
             @NotNull @ShopLanguage Language locale,
             @Nullable Boolean advertising) {}
 
+    /// The credentials of the account to link to a login provider.
+    ///
+    /// @param email the email address
+    /// @param password the current password
     record AccountToLink(
             @NotNull @Size(min = 1, max = 254) String email,
             @NotNull @PasswordLength(min = 1) Secret password) {}
 
+    /// A request to unlink a login provider.
+    ///
+    /// @param password the current password
     record Unlink(@NotNull @PasswordLength(min = 1) Secret password) {}
 }

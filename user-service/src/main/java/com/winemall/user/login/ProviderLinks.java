@@ -108,7 +108,7 @@ class ProviderLinks implements AccountDeletionListener {
 
     /// Deletes links, and leaves it to [UnlinkJob] to end them at their providers.
     ///
-    /// @param provider null for all
+    /// @param provider the provider ID, or null for all
     void delete(CustomerId member, @Nullable String provider) {
         jdbc.sql(
                         """
@@ -126,6 +126,10 @@ class ProviderLinks implements AccountDeletionListener {
                 .update();
     }
 
-    /// @param subject what the provider calls the member
+    /// A login provider linked to an account.
+    ///
+    /// @param provider the provider ID
+    /// @param subject the user's ID at the provider
+    /// @param linkedAt when the provider was linked
     record ProviderLink(String provider, String subject, Instant linkedAt) {}
 }

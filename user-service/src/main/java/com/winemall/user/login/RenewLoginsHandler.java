@@ -51,8 +51,8 @@ class RenewLoginsHandler {
 
     /// Renews one login.
     ///
-    /// @param repeatable see [Use]
-    /// @param key see [Use]
+    /// @param repeatable whether a retry is accepted; see [Use]
+    /// @param key the idempotency key; see [Use]
     /// @throws ProblemException `BAD_CREDENTIALS` or `REFRESH_REUSED`
     TokenPair renew(Secret refreshToken, boolean repeatable, @Nullable Secret key) {
         return switch (renew(List.of(new Use(refreshToken, repeatable, Duration.ZERO, key)))

@@ -76,8 +76,8 @@ class RenewalBatchController {
         return new RenewalReply(problem.status(), setCookies, json.writeValueAsString(document));
     }
 
-    /// @param token from the browser's cookie
-    /// @param waitedMillis since the request arrived at the gateway
+    /// @param token the refresh token from the browser's cookie
+    /// @param waitedMillis the milliseconds since the request arrived at the gateway
     /// @param key the request's `Idempotency-Key`
     record BatchedRenewal(Secret token, boolean https, long waitedMillis, @Nullable Secret key) {
 

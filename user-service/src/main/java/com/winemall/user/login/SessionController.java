@@ -42,11 +42,11 @@ class SessionController {
     }
 
     @Operation(
-            summary = "Log a browser in with a password",
+            summary = "Create a browser session",
             description =
                     """
-                    This works like `POST /api/auth/login`, but keeps the tokens in cookies. A new
-                    login ends the one that the browser had before.
+                    Works like `POST /api/auth/login`, but stores the tokens in cookies. Ends the
+                    browser's previous session.
                     """)
     @PermitAll
     @ProblemCodes({
@@ -71,13 +71,13 @@ class SessionController {
     /// gateway collects these requests and sends them to [RenewalBatchController], which answers
     /// alike.
     @Operation(
-            summary = "Renew the login of a browser",
+            summary = "Refresh a browser session",
             description =
                     """
-                    This works like `POST /api/auth/refresh`, but with cookies. The refresh token
-                    that was used last is accepted for another 30 seconds.
-                    A retry with the same random `Idempotency-Key` header of 16 to 64 letters,
-                    digits or hyphens is accepted until the new token is used.
+                    Works like `POST /api/auth/refresh`, but with cookies. The previous refresh
+                    token has a 30-second grace period. A retry with the same random
+                    `Idempotency-Key` header of 16 to 64 letters, digits or hyphens is accepted
+                    until the new token is used.
                     """)
     @PermitAll
     @ProblemCodes({"401 BAD_CREDENTIALS", "401 REFRESH_REUSED"})
@@ -98,8 +98,8 @@ class SessionController {
     }
 
     @Operation(
-            summary = "Log a browser out",
-            description = "The login ends, and its cookies are removed.")
+            summary = "End a browser session",
+            description = "Logs out and clears the session cookies.")
     @PermitAll
     @DeleteMapping
     @ResponseStatus(HttpStatus.NO_CONTENT)

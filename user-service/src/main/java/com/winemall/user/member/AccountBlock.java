@@ -2,7 +2,9 @@ package com.winemall.user.member;
 
 import java.time.Instant;
 
-/// Why a member cannot log in.
+/// A block that prevents a customer from logging in.
 ///
-/// @param by the name of the member of staff who has blocked the account
+/// @param at when the account was blocked
+/// @param by the name of the staff member who blocked it
+/// @param reason why it was blocked
 public record AccountBlock(Instant at, String by, String reason) {}

@@ -2,9 +2,11 @@ package com.winemall.user.member;
 
 import java.time.Instant;
 
-/// A decision about advertising by e-mail, and how it reached the shop.
+/// An entry in a customer's marketing consent history.
 ///
-/// @param agreed false if a consent was withdrawn
+/// @param agreed true if consent was given, false if it was withdrawn
+/// @param decidedAt when the decision was made
+/// @param source where the decision came from
 public record AdvertisingChoice(boolean agreed, Instant decidedAt, Source source) {
 
     /// Where a decision was made.

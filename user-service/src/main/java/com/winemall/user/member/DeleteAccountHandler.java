@@ -66,7 +66,8 @@ public class DeleteAccountHandler {
         members.findLockedById(id.value()).ifPresent(this::delete);
     }
 
-    /// @param member locked; after [Administrators#lock()] if it may be an administrator
+    /// @param member the member, locked; after [Administrators#lock()] if it may be an
+    ///   administrator
     /// @throws ProblemException `LAST_ADMINISTRATOR`
     public void delete(Member member) {
         administrators.requireAnother(member);

@@ -190,7 +190,8 @@ public final class Member extends EntityWithAssignedId<UUID> {
         return identityHash != null;
     }
 
-    /// @param countsFrom null for a person's first account
+    /// @param countsFrom the time from which the account is eligible; null for a person's first
+    ///   account
     public void identifyAsAdult(byte[] hash, @Nullable Instant countsFrom) {
         adult = true;
         identityHash = hash.clone();
@@ -416,7 +417,7 @@ public final class Member extends EntityWithAssignedId<UUID> {
         }
     }
 
-    /// @param confirmed replaces the current address if it is another one
+    /// @param confirmed the confirmed address, which replaces the current one if different
     public void confirmEmail(EmailAddress confirmed, Instant now) {
         var choice = advertising();
         if (!emailConfirmed

@@ -48,7 +48,7 @@ public class MemberEvents {
         publishChanges(List.of(member));
     }
 
-    /// @param members flushed, so that they have their new versions
+    /// @param members the members, flushed, so that they have their new versions
     public void publishChanges(List<Member> members) {
         var now = clock.instant();
         publish(
@@ -70,7 +70,7 @@ public class MemberEvents {
         return links.seal(token);
     }
 
-    /// @param request does not change the member
+    /// @param request the link request, which does not change the member
     public void publishRequest(LinkRequest request) {
         outbox.add(
                 Outgoing.to(Topics.USER_LINKS, request.customerId() + "/" + ids.next(), request));

@@ -35,7 +35,7 @@ public class SecurityChanges {
     /// Tells of a change to a member. An administrator who loses that role is told, too, because an
     /// intruder would otherwise remove all others first.
     ///
-    /// @param member before the change
+    /// @param member the member before the change
     public void reportAbout(Member member, SecurityChange change, CustomerId by, List<Role> roles) {
         publish(
                 change,

@@ -7,14 +7,15 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
-/// @param providers by id; `kakao` and `naver` need only a client's id and secret
+/// @param providers the providers by ID; `kakao` and `naver` need only a client ID and secret
 @ConfigurationProperties("winemall.login")
 record LoginSettings(@DefaultValue Map<String, ProviderSettings> providers) {
 
-    /// @param issuer has the discovery document under `/.well-known/openid-configuration`
-    /// @param name on the button
+    /// @param issuer the issuer URL, which has the discovery document under
+    ///   `/.well-known/openid-configuration`
+    /// @param name the login button label
     /// @param trustEmail whether the provider's `email_verified` replaces our confirmation mail
-    /// @param adminKey of a Kakao app, with which the shop ends the links of its members
+    /// @param adminKey the Kakao app's admin key, used to unlink members
     record ProviderSettings(
             @Nullable String clientId,
             @Nullable Secret clientSecret,

@@ -159,7 +159,7 @@ public final class OidcClient {
         return new Authorization(provider.id(), new Secret(url), state, nonce, verifier);
     }
 
-    /// @param state as the browser has brought it back, like `code`
+    /// @param state the OAuth state from the callback
     /// @throws ProblemException `PROVIDER_LOGIN_FAILED`
     public Identity finish(Authorization begun, Secret state, Secret code) {
         var exchange =

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /// A provider's settings, completed with defaults for the providers that the shop knows.
 ///
-/// @param trustEmail see [ProviderSettings]
-/// @param adminKey see [ProviderSettings]
+/// @param trustEmail whether to trust the provider's email addresses; see [ProviderSettings]
+/// @param adminKey the Kakao admin key; see [ProviderSettings]
 public record Provider(
         String id,
         String name,

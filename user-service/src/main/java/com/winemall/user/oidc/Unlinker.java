@@ -57,7 +57,7 @@ public final class Unlinker {
 
     /// Ends the link. A repeated call does no harm.
     ///
-    /// @param sealedToken from the person's last [Identity]
+    /// @param sealedToken the encrypted token from the person's last [Identity]
     public Result unlink(String subject, @Nullable String sealedToken) {
         try {
             if (provider.isKakao()) {

@@ -37,7 +37,8 @@ public class PasskeyChallenges implements RetentionPolicyProvider {
         this.clock = clock;
     }
 
-    /// @param scope what the challenge may be spent on; it cannot be read from the challenge
+    /// @param scope the operation that the challenge is valid for; it cannot be read from the
+    ///   challenge
     public String issue(String scope) {
         long expiry = clock.instant().plus(VALID_FOR).getEpochSecond();
         return signed(Long.toString(expiry), RandomToken.next().value(), scope);

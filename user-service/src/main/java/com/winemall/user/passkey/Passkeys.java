@@ -122,6 +122,13 @@ public class Passkeys {
         }
     }
 
+    /// A registered passkey.
+    ///
+    /// @param id the passkey ID
+    /// @param credentialId the WebAuthn credential ID, in base64url
+    /// @param name the display name
+    /// @param createdAt the creation time
+    /// @param lastUsedAt when the passkey was last used; absent if never
     public record Passkey(
             UUID id,
             String credentialId,

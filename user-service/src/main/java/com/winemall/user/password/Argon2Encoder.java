@@ -28,7 +28,7 @@ final class Argon2Encoder extends Argon2PasswordEncoder {
     private final HashingCosts costs;
     private final SingletonSupplier<Optional<Libsodium>> library;
 
-    /// @param library is called for the first hash, so that it does not slow down the start
+    /// @param library the libsodium loader, called lazily on the first hash to keep startup fast
     Argon2Encoder(HashingCosts costs, Supplier<Optional<Libsodium>> library) {
         super(SALT_BYTES, HASH_BYTES, LANES, costs.memoryKilobytes(), costs.iterations());
         this.costs = costs;

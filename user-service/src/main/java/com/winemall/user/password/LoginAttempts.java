@@ -45,7 +45,7 @@ public class LoginAttempts implements RetentionPolicyProvider {
         this.clock = clock;
     }
 
-    /// @param client see [com.winemall.starter.web.ClientNetwork]
+    /// @param client the client's network; see [com.winemall.starter.web.ClientNetwork]
     /// @throws RetryLater if the client has to wait before its next attempt
     public void check(String email, String client) {
         var now = clock.instant();

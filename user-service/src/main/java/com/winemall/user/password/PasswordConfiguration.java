@@ -29,9 +29,10 @@ class PasswordConfiguration {
     /// The cost of password hashing. A stored hash contains its own parameters, so a later version
     /// can change the memory and the iterations.
     ///
-    /// @param memory for one hash
-    /// @param iterations over that memory
-    /// @param atOnceMax limits the memory and the processors that a flood of logins can take
+    /// @param memory the memory cost per hash
+    /// @param iterations the number of passes over that memory
+    /// @param atOnceMax the maximum number of concurrent hashes, which bounds memory and CPU use
+    ///   during a login flood
     /// @param waitMax how long a request waits for its turn to hash; after that the answer is 503
     record HashingCosts(DataSize memory, int iterations, int atOnceMax, Duration waitMax) {
 

@@ -62,11 +62,11 @@ class SecondFactorController {
     }
 
     @Operation(
-            summary = "Find out whether the member has a second factor",
+            summary = "Retrieve two-factor authentication status",
             description =
                     """
-                    With `required`, the member is staff, and gets access tokens with that role only
-                    while the second factor is on.
+                    If `required` is true, the user's access tokens carry their staff role only
+                    while two-factor authentication is enabled.
                     """)
     @RolesAllowed("CUSTOMER")
     @GetMapping(OWN)
@@ -76,12 +76,11 @@ class SecondFactorController {
     }
 
     @Operation(
-            summary = "Begin to set up a second factor",
+            summary = "Set up two-factor authentication",
             description =
                     """
-                    The call needs the member's password, and answers with the secret for an
-                    authenticator app (TOTP). The second factor takes effect after
-                    `POST /api/users/me/second-factor/confirmation`.
+                    Requires the password. Returns the TOTP secret for an authenticator app.
+                    Complete the setup with `POST /api/users/me/second-factor/confirmation`.
                     """)
     @RolesAllowed("CUSTOMER")
     @ProblemCodes({
@@ -100,11 +99,11 @@ class SecondFactorController {
     }
 
     @Operation(
-            summary = "Turn the second factor on with its first code",
+            summary = "Enable two-factor authentication",
             description =
                     """
-                    The member's other logins end, and all passkeys are removed. Each of the
-                    `recoveryCodes` can be used once.
+                    Verifies the first TOTP code, revokes the user's other sessions and removes all
+                    passkeys. Returns single-use `recoveryCodes`.
                     """)
     @RolesAllowed("CUSTOMER")
     @ProblemCodes({"401 WRONG_SECOND_FACTOR", "409 SECOND_FACTOR_ON", "429 LOGIN_LOCKED"})
@@ -120,11 +119,11 @@ class SecondFactorController {
     }
 
     @Operation(
-            summary = "Turn the member's second factor off",
+            summary = "Disable two-factor authentication",
             description =
                     """
-                    The call needs the password and a code. If the second factor is `required`, all
-                    logins end and all passkeys are removed.
+                    Requires the password and a code. If two-factor authentication is `required` for
+                    the user, also revokes all sessions and removes all passkeys.
                     """)
     @RolesAllowed("CUSTOMER")
     @ProblemCodes({
@@ -143,13 +142,15 @@ class SecondFactorController {
     }
 
     /// Lets an administrator help a member who has lost both the phone and the recovery codes.
+    ///
+    /// @param id the user ID
     @Operation(
-            summary = "Remove the second factor of a member of staff",
+            summary = "Reset a user's two-factor authentication",
             description =
                     """
-                    The member's logins end, and all passkeys are removed. The id may be a
-                    customer's, and the caller's own gets 403. The call needs a login of the last
-                    five minutes.
+                    Removes the second factor and all passkeys of a staff member or customer, and
+                    revokes their sessions. Returns 403 for your own ID. Requires a login within the
+                    last five minutes (step-up authentication).
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes({"401 INSUFFICIENT_USER_AUTHENTICATION", "404 NOT_FOUND"})
@@ -177,19 +178,38 @@ class SecondFactorController {
         return removed;
     }
 
-    /// @param required true if the member's role counts only with a second factor; else absent
+    /// A user's two-factor authentication status.
+    ///
+    /// @param on whether two-factor authentication is enabled
+    /// @param required true if the user's role requires it; otherwise absent
     record State(boolean on, @Nullable Boolean required) {}
 
+    /// A request to set up two-factor authentication.
+    ///
+    /// @param password the current password
     record Password(@NotNull @PasswordLength(min = 1) Secret password) {}
 
+    /// A request to confirm two-factor authentication.
+    ///
+    /// @param code the TOTP code from the authenticator app
     record Code(@NotNull Secret code) {}
 
+    /// A request to disable two-factor authentication.
+    ///
+    /// @param password the current password
+    /// @param code the two-factor authentication code
     record PasswordAndCode(
             @NotNull @PasswordLength(min = 1) Secret password, @NotNull Secret code) {}
 
-    /// @param secret for typing into the app
-    /// @param qrCode the same as an image, a data URI
+    /// The TOTP setup details for an authenticator app.
+    ///
+    /// @param secret the secret, for manual entry
+    /// @param uri the `otpauth` URI
+    /// @param qrCode the QR code of `uri`, as a data URI
     record Enrolment(String secret, String uri, String qrCode) {}
 
+    /// The recovery codes for two-factor authentication.
+    ///
+    /// @param recoveryCodes the single-use codes that can replace a TOTP code
     record RecoveryCodes(List<String> recoveryCodes) {}
 }

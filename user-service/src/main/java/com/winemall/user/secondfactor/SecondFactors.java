@@ -97,7 +97,7 @@ public class SecondFactors {
                 && Providers.of(environment).payments() != Providers.Payments.SIMULATOR;
     }
 
-    /// @param code null if none was sent
+    /// @param code the two-factor code, or null if none was sent
     /// @return false if the member has no second factor
     /// @throws ProblemException `CODE_REQUIRED`, `WRONG_SECOND_FACTOR` or `LOGIN_LOCKED`
     public boolean verify(Member member, @Nullable Secret code) {
@@ -164,7 +164,7 @@ public class SecondFactors {
     /// Puts the second factor in force, and ends the other logins and the passkeys, for which no
     /// code was shown.
     ///
-    /// @param loginId of the caller
+    /// @param loginId the caller's session ID
     /// @return the recovery codes
     /// @throws ProblemException `WRONG_SECOND_FACTOR`, `LOGIN_LOCKED` or `SECOND_FACTOR_ON`
     List<String> confirm(Member member, Secret code, @Nullable String loginId) {

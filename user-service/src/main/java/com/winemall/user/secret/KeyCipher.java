@@ -45,13 +45,13 @@ public final class KeyCipher {
             throw new InvalidSetting(
                     "winemall.keys.encryption-secret",
                     "is not the secret that key " + name + " was encrypted with",
-                    "Set it to the previous secret, or see \"Signing keys\" in the runbook");
+                    "Set it to the previous secret, or see \"Rotate the JWT signing key\" in the runbook");
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("cannot decrypt key " + name, e);
         }
     }
 
-    /// @param start begins with the nonce
+    /// @param start a buffer that begins with the nonce
     private Cipher cipher(int mode, String name, byte[] start) throws GeneralSecurityException {
         var cipher = Cipher.getInstance(TRANSFORMATION);
         cipher.init(mode, key, new GCMParameterSpec(TAG_BITS, start, 0, NONCE_BYTES));

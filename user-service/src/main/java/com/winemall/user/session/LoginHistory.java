@@ -30,7 +30,7 @@ public class LoginHistory {
     /// The logins that were used in the last month, newest first.
     ///
     /// @param role the member's, which decides how long a login lasts
-    /// @param currentId of the caller's login
+    /// @param currentId the caller's session ID
     public List<Login> of(CustomerId customerId, Role role, @Nullable String currentId) {
         var now = clock.instant();
         return jdbc.sql(
@@ -47,10 +47,16 @@ public class LoginHistory {
                 .list();
     }
 
-    /// @param renewedAt when the login last got an access token
-    /// @param userAgent the header with which the login began
-    /// @param active false if the login was ended or has expired
-    /// @param current whether this request belongs to the login
+    /// A login session.
+    ///
+    /// @param id the session ID
+    /// @param at when the user logged in
+    /// @param renewedAt when the session was last refreshed
+    /// @param endedAt when the session was ended
+    /// @param provider the login provider used, if any
+    /// @param userAgent the `User-Agent` header sent at login
+    /// @param active false if the session has ended or expired
+    /// @param current whether this request belongs to the session
     public record Login(
             UUID id,
             Instant at,

@@ -41,7 +41,7 @@ public class Revocations implements RetentionPolicyProvider {
 
     /// Revokes all tokens that a locked member has got so far.
     ///
-    /// @param version of the member before the change that this transaction stores
+    /// @param version the version of the member before the change that this transaction stores
     @Transactional(propagation = Propagation.MANDATORY)
     public void revoke(CustomerId customerId, long version) {
         jdbc.sql(

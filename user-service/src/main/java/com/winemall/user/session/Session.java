@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// A login that has just begun or has been renewed.
 ///
 /// @param renewedAt when the login was last seen to be open, which dates its access token
-/// @param provider null for a login with a password or a passkey
+/// @param provider the provider ID; null for a login with a password or a passkey
 /// @param refreshToken the newest one
 public record Session(
         UUID id,

@@ -75,7 +75,7 @@ public class Sessions implements RetentionPolicyProvider {
 
     /// Starts a login.
     ///
-    /// @param provider null for a login with a password or a passkey
+    /// @param provider the provider ID; null for a login with a password or a passkey
     @Transactional(propagation = Propagation.MANDATORY)
     public Session open(CustomerId customerId, @Nullable String provider) {
         var loginId = ids.next();
@@ -198,7 +198,7 @@ public class Sessions implements RetentionPolicyProvider {
 
     /// Ends all logins of a member whose password changes, and revokes their access tokens.
     ///
-    /// @param version of the member before the new password is stored
+    /// @param version the version of the member before the new password is stored
     @Transactional(propagation = Propagation.MANDATORY)
     public void endAll(CustomerId customerId, long version) {
         revocations.revoke(customerId, version);
@@ -300,7 +300,7 @@ and not exists (select from refresh_token where family_id = refresh_family.id)
     /// Returns the known ones among the tokens. The rows are sorted, so that all batches lock them
     /// in the same order.
     ///
-    /// @param lock appended to the query
+    /// @param lock the locking clause appended to the query
     private Map<Secret, Found> find(List<Secret> tokens, String lock) {
         Map<Secret, Found> found = new HashMap<>();
         if (tokens.isEmpty()) {

@@ -29,7 +29,7 @@ public class AccountRecovery implements AccountDeletionListener {
 
     /// Ends the open invitations and the recent API keys of an administrator.
     ///
-    /// @param member locked, and not changed yet
+    /// @param member the locked member, before any change
     public void recover(Member member) {
         if (member.role() == Role.ADMIN) {
             invitations.deleteByInvitedBy(member.id().value());

@@ -33,7 +33,7 @@ public final class RoleChangeEntry extends EntityWithAssignedId<UUID> {
     @SuppressWarnings("NullAway.Init") // Hibernate sets the fields.
     private RoleChangeEntry() {}
 
-    /// @param member still has the old role
+    /// @param member the member, who still has the old role
     RoleChangeEntry(UUID id, Member member, Role newRole, CustomerId changedBy, Instant now) {
         this.id = id;
         this.customerId = member.id().value();

@@ -62,8 +62,8 @@ class StaffController {
 
     /// In the order in which their accounts were created.
     @Operation(
-            summary = "List the staff",
-            description = "The status of a member of staff is `INVITED` or `ACTIVE`.")
+            summary = "List staff",
+            description = "Returns both `INVITED` and `ACTIVE` staff members.")
     @RolesAllowed("ADMIN")
     @GetMapping
     PageOf<StaffMember> staff(@Valid Paging paging) {
@@ -97,9 +97,7 @@ class StaffController {
     }
 
     /// Newest first.
-    @Operation(
-            summary = "List who has changed whose role",
-            description = "The newest change comes first.")
+    @Operation(summary = "List role changes", description = "Returns role changes, newest first.")
     @RolesAllowed("ADMIN")
     @GetMapping("/changes")
     PageOf<RoleChange> changes(@Valid Paging paging) {
@@ -128,12 +126,12 @@ class StaffController {
     }
 
     @Operation(
-            summary = "Invite a member to the staff, or change a role",
+            summary = "Invite a staff member or change a role",
             description =
                     """
-                    The member is mailed the link `/staff-invitation?token=`, which is valid for
-                    seven days. A member who is already staff gets the new role at once. The call
-                    needs a login of the last five minutes.
+                    Emails a `/staff-invitation?token=` link, valid for seven days. Existing staff
+                    receive the new role immediately. Requires a login within the last five minutes
+                    (step-up authentication).
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes({
@@ -164,10 +162,10 @@ class StaffController {
     }
 
     @Operation(
-            summary = "Accept an invitation to the staff",
+            summary = "Accept a staff invitation",
             description =
                     """
-                    The invited member sends the token of the mailed link. The role takes effect
+                    The invited user sends the token from the emailed link. The role takes effect
                     with the next access token.
                     """)
     @RolesAllowed("CUSTOMER")
@@ -178,12 +176,13 @@ class StaffController {
         roles.accept(caller.id(), body.token());
     }
 
+    /// @param id the user ID
     @Operation(
-            summary = "Take a member's role away",
+            summary = "Remove a staff member",
             description =
                     """
-                    The account stays, as that of a customer. The call needs a login of the last
-                    five minutes.
+                    The account becomes a customer account. Requires a login within the last five
+                    minutes (step-up authentication).
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes({
@@ -201,12 +200,26 @@ class StaffController {
         }
     }
 
+    /// A staff invitation or role change.
+    ///
+    /// @param email the email address
+    /// @param role the role to grant
     record Invitation(@NotNull @MailAddress String email, @NotNull Role role) {}
 
+    /// A request to accept a staff invitation.
+    ///
+    /// @param token the token from the emailed link
     record Acceptance(@NotNull Secret token) {}
 
-    /// @param role the one the member has, or is invited to
-    /// @param secondFactor true in the list if the member has one; else absent
+    /// An active or invited staff member.
+    ///
+    /// @param id the user ID
+    /// @param email the email address
+    /// @param name the staff member's name
+    /// @param role the current or offered role
+    /// @param status whether the user is invited or active
+    /// @param secondFactor true in the staff list if two-factor authentication is enabled;
+    ///   otherwise absent
     record StaffMember(
             UUID id,
             String email,
@@ -220,8 +233,17 @@ class StaffController {
         ACTIVE
     }
 
-    /// @param email null if the member has left
-    /// @param changedByEmail null if that administrator has left
+    /// An entry in the audit log of role changes.
+    ///
+    /// @param id the entry ID
+    /// @param memberId the ID of the affected user
+    /// @param email the user's email address; absent if the account was deleted
+    /// @param from the previous role
+    /// @param to the new role
+    /// @param changedBy the ID of the user who made the change
+    /// @param changedByEmail the email address of the user who made the change; absent if the
+    ///   account was deleted
+    /// @param at when the role changed
     record RoleChange(
             UUID id,
             UUID memberId,

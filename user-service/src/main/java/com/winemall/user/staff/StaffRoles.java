@@ -83,7 +83,8 @@ class StaffRoles {
     /// Invites a member by a link in a mail. Members who have a role already get the other one at
     /// once.
     ///
-    /// @param unknownPasswordHash for a new account, if the address has none
+    /// @param unknownPasswordHash the placeholder password hash for a new account, if the address
+    ///   has none
     /// @throws ProblemException `FORBIDDEN` or `LAST_ADMINISTRATOR`
     Member invite(CustomerId invitedBy, EmailAddress email, Role role, String unknownPasswordHash) {
         administrators.lock(invitedBy);
@@ -176,7 +177,8 @@ class StaffRoles {
         return wasStaff || wasInvited;
     }
 
-    /// @param member must be locked, after [Administrators#lock()], and have another role than `to`
+    /// @param member the member, which must be locked, after [Administrators#lock()], and have
+    ///   another role than `to`
     private void change(Member member, Role to, CustomerId changedBy) {
         administrators.requireAnother(member);
         history.saveAndFlush(

@@ -47,7 +47,7 @@ public class AccessTokenIssuer {
         this.clock = clock;
     }
 
-    /// @param role may have fewer rights than the member's own role
+    /// @param role the token's role, which may have fewer rights than the member's own role
     public AccessToken issue(Member member, Role role, Session session) {
         return issue(claimsOf(member, role, session), LIFETIME);
     }
@@ -124,7 +124,7 @@ public class AccessTokenIssuer {
 
     /// For a program with an API key. Its name is marked, so that histories tell it from a person.
     ///
-    /// @param end of the key, which the token does not outlast; null if it has none
+    /// @param end the key's expiry time, which caps the token's; null if it has none
     public AccessToken issueToKey(UUID id, String name, List<Role> roles, @Nullable Instant end) {
         var now = clock.instant();
         boolean endsSooner = end != null && end.isBefore(now.plus(KeyExchange.TOKEN_LIFETIME));
@@ -158,6 +158,6 @@ public class AccessTokenIssuer {
         return new AccessToken(keys.sign(claims.build()), lifetime);
     }
 
-    /// @param expiresIn from when it was made
+    /// @param expiresIn the lifetime from the time of issue
     public record AccessToken(Secret value, Duration expiresIn) {}
 }

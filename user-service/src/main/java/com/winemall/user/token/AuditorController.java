@@ -51,7 +51,7 @@ class AuditorController implements AuditorApi {
         return new Token(token.value(), "Bearer", token.expiresIn().toSeconds());
     }
 
-    /// @param secret shared with order-orchestrator; without one, no token is issued
+    /// @param secret the secret shared with order-orchestrator; without one, no token is issued
     @ConfigurationProperties("winemall.auditor")
     record AuditorSettings(@Nullable Secret secret) {}
 }

@@ -23,8 +23,12 @@ class KeyController {
     }
 
     @Operation(
-            summary = "Get the public keys of access tokens",
-            description = "The answer is a JWK set. Access tokens are signed with ES256.")
+            summary = "List JWT public keys",
+            description =
+                    """
+                    Returns the JSON Web Key Set (JWKS) for access tokens, which are signed with
+                    ES256.
+                    """)
     @PermitAll
     @GetMapping("/.well-known/jwks.json")
     ResponseEntity<Map<String, Object>> published() {

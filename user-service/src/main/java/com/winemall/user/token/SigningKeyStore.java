@@ -176,7 +176,7 @@ class SigningKeyStore extends LoadedAtStart {
 
     private record Snapshot(Es256.Signer signer, JWKSet published) {}
 
-    /// @param kid names the key in the header of each token that it signed
+    /// @param kid the key ID in the header of each JWT that it signs
     record SigningKey(String kid, ECPublicKey publicKey, PrivateKey privateKey) {
 
         /// The public key as a JWK.

@@ -9,7 +9,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.service.annotation.GetExchange;
 import org.springframework.web.service.annotation.PostExchange;
 
-/// coupon-service's part in the repair of an order.
+/// Internal coupon-service API for order repairs.
 @ReadTimeout(seconds = 45)
 public interface CouponRepairApi {
 
@@ -18,13 +18,13 @@ public interface CouponRepairApi {
 
     /// Stores a redemption that was lost. The coupon need not be valid any more.
     ///
-    /// @param preview whether to store nothing
+    /// @param preview whether this is a dry run
     /// @return false if the order has a redemption, or the coupon is unknown or used by another
     ///   order
     @PostExchange("/repairs/redemptions/{id}")
     boolean redeem(
             @PathVariable UUID id, @RequestBody LostRedemption body, @RequestParam boolean preview);
 
-    /// @param discount in minor units
+    /// @param discount the discount in minor units
     record LostRedemption(CouponCode couponCode, long discount) {}
 }

@@ -4,11 +4,11 @@ import com.winemall.starter.clients.ReadTimeout;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.service.annotation.PutExchange;
 
-/// order-service keeps the orders on hold that the audit has put in doubt.
+/// Internal order-service API that holds the orders flagged by the audit.
 @ReadTimeout(seconds = 45)
 public interface DoubtsApi {
 
-    /// It is called after each audit, so a call that is lost is made up for by the next one.
+    /// Called after each audit, so the next request makes up for a lost one.
     @PutExchange("/audit/findings")
     void replace(@RequestBody Doubts doubts);
 }

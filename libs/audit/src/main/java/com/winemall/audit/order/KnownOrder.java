@@ -13,15 +13,15 @@ import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// An order as order-service has it. Amounts are in minor units.
+/// A snapshot of an order in order-service. Amounts are in minor units.
 ///
-/// @param placed has the present quantities, of which some may be 0
-/// @param hasLeft whether it was sent or collected
+/// @param placed the order's placement event with the current quantities, some of which may be 0
+/// @param hasLeft whether it was shipped or collected
 /// @param reason why it has ended; null if it has not
-/// @param pricedLines empty until its stock is reserved
+/// @param pricedLines the priced lines; empty until its stock is reserved
 /// @param couponDiscount the part of the discount that is the coupon's
-/// @param sagaVersion of the last outcome that it has applied
-/// @param unrecordedRefund what the provider has refunded and the shop has no record of
+/// @param sagaVersion the version of the last outcome that it has applied
+/// @param unrecordedRefund the amount that the provider has refunded and the shop has no record of
 public record KnownOrder(
         OrderPlaced placed,
         boolean hasLeft,
@@ -38,7 +38,7 @@ public record KnownOrder(
         return placed.orderId();
     }
 
-    /// Returns the sales from whose allotments it draws, by the id of the wine.
+    /// Returns the sales from whose allotments it draws, by the ID of the wine.
     public Map<UUID, SaleId> sales() {
         Map<UUID, SaleId> sales = new HashMap<>();
         for (var line : placed.lines()) {
@@ -57,8 +57,7 @@ public record KnownOrder(
                 .toList();
     }
 
-    /// What it takes to go on with it as a paid order, judged by the provider's record of its
-    /// money.
+    /// What is needed to keep the order as paid, according to the payment provider's records.
     public enum Keeping {
         NOT_POSSIBLE,
         AS_IT_IS,

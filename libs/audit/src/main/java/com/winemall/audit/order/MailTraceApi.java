@@ -5,7 +5,7 @@ import java.util.UUID;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.service.annotation.GetExchange;
 
-/// notification-service knows which customer has got mails about an order.
+/// Internal notification-service API that finds the customer who was emailed about an order.
 @ReadTimeout(seconds = 45)
 public interface MailTraceApi {
 

@@ -6,7 +6,7 @@ import java.util.List;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.service.annotation.PostExchange;
 
-/// notification-service writes the mails of lost events.
+/// Internal notification-service API that creates the emails of lost events.
 @ReadTimeout(seconds = 45)
 public interface MissingMailApi {
 

@@ -13,32 +13,34 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.service.annotation.GetExchange;
 import org.springframework.web.service.annotation.PostExchange;
 
-/// order-service's part in the repair of an order.
+/// Internal order-service API for order repairs.
 @ReadTimeout(seconds = 45)
 public interface OrderRepairApi {
 
     @GetExchange("/repairs/orders/{id}")
     OrderAndMoney find(@PathVariable UUID id);
 
-    /// Makes the order follow the provider's record of its money. Answers 409 if it cannot be kept.
+    /// Reconciles the order with the payment provider's records. Responds with 409 if it cannot be
+    /// kept.
     @PostExchange("/repairs/orders/{id}/keeping")
     void keep(@PathVariable UUID id, @Valid @RequestBody KeepOrder body);
 
-    /// Cancels the order, and returns its money. Answers 409 if it cannot end any more.
+    /// Cancels and refunds the order. Responds with 409 if it can no longer be cancelled.
     @PostExchange("/repairs/orders/{id}/end")
     void end(@PathVariable UUID id, @Valid @RequestBody EndOrder body);
 
-    /// @param order absent if order-service does not have it
-    /// @param atProvider the money that the provider has reserved, or taken and not refunded, in
-    ///   minor units
+    /// @param order the order; absent if order-service does not have it
+    /// @param atProvider the amount that the provider has authorised, or captured and not refunded,
+    ///   in minor units
     record OrderAndMoney(@Nullable KnownOrder order, long atProvider) {}
 
     /// @param refunded the units that the stock has taken back, and the order still has
     record KeepOrder(@NotNull List<OrderLine> refunded, boolean restocked) {}
 
-    /// @param customerId absent if the order is lost, and no service knows its customer
-    /// @param lines of an order that is lost
-    /// @param message for the customer
+    /// @param customerId the customer ID; absent if the order is lost, and no service knows its
+    ///   customer
+    /// @param lines the lines of a lost order
+    /// @param message the message for the customer
     record EndOrder(
             @Nullable CustomerId customerId,
             @NotNull List<OrderLine> lines,

@@ -8,11 +8,11 @@ import java.time.Instant;
 import java.util.Objects;
 import tools.jackson.databind.json.JsonMapper;
 
-/// An event that order-service republishes from the present state of its order, because the first
+/// An event that order-service republishes from the current state of its order, because the first
 /// one was lost. It does not go through Kafka, where it would also reach the consumers that have
 /// had the first one.
 ///
-/// @param item how the audit names the event's mail, such as `ORDER_PAID`
+/// @param item how the audit names the event's email, such as `ORDER_PAID`
 /// @param at when it happened
 /// @param type the event's name on its topic
 public record RepublishedEvent(

@@ -6,7 +6,7 @@ import java.util.UUID;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.service.annotation.GetExchange;
 
-/// order-service provides the events from which missing mails are written.
+/// Internal order-service API that provides the events from which missing emails are created.
 @ReadTimeout(seconds = 45)
 public interface RepublishedEventApi {
 

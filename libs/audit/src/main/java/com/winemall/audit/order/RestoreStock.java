@@ -10,12 +10,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 
-/// Makes the stock agree with a paid order, after one of the two has lost a transaction.
+/// Reconciles the stock with a paid order, after one of the two has lost a transaction.
 ///
-/// @param sales from whose allotments the order draws, by the id of the wine; empty for the shelf
-/// @param lines what the order has
-/// @param displaced orders that give up their units of the wines that this order lacks. The caller
-///   cancels them afterwards
+/// @param sales the sales from whose allotments the order draws, by the ID of the wine; empty for
+///   the catalogue
+/// @param lines the order lines
+/// @param displaced the orders that give up their units of the wines that this order lacks. The
+///   caller cancels them afterwards
 public record RestoreStock(
         OrderId orderId,
         CustomerId customerId,

@@ -10,20 +10,20 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.service.annotation.GetExchange;
 import org.springframework.web.service.annotation.PostExchange;
 
-/// product-service's part in the repair of an order.
+/// Internal product-service API for order repairs.
 @ReadTimeout(seconds = 45)
 public interface StockRepairApi {
 
     @GetExchange("/repairs/holds/{id}")
     OrderTrace trace(@PathVariable UUID id);
 
-    /// Lists the last orders that have got units of a wine, the newest first.
+    /// Lists the latest orders that received units of a wine, newest first.
     ///
-    /// @param saleId the sale from which they got them; absent for the shelf
+    /// @param saleId the sale from which they got them; absent for the catalogue
     @GetExchange("/repairs/products/{id}/buyers")
     List<UUID> buyers(@PathVariable UUID id, @RequestParam(required = false) @Nullable UUID saleId);
 
-    /// @param preview whether to store nothing
+    /// @param preview whether this is a dry run
     @PostExchange("/repairs/stock")
     RestoreStock.Outcome restore(@RequestBody RestoreStock command, @RequestParam boolean preview);
 }

@@ -1,5 +1,5 @@
-/// The parts that the services take in holding and repairing an order, which order-orchestrator
-/// leads (ADR 69). The gateway has no route to these calls, and each of them can be repeated.
+/// The internal APIs for holding and repairing orders, coordinated by order-orchestrator (ADR 69).
+/// The gateway does not route to these endpoints, and all of them are idempotent.
 @NullMarked
 package com.winemall.audit.order;
 

@@ -7,7 +7,7 @@ import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.WireName;
 
-/// A command of the saga about an order's coupon.
+/// A saga command for an order's coupon.
 public sealed interface CouponCommand extends Message {
 
     CommandId commandId();
@@ -21,7 +21,7 @@ public sealed interface CouponCommand extends Message {
         return orderId().toString();
     }
 
-    /// Say whether the customer could use the coupon now. Other orders may use it meanwhile.
+    /// Check whether the customer could use the coupon now. Other orders may use it meanwhile.
     @WireName("CheckCoupon")
     record CheckCoupon(
             CommandId commandId, OrderId orderId, CustomerId customerId, CouponCode couponCode)
@@ -29,7 +29,7 @@ public sealed interface CouponCommand extends Message {
 
     /// Redeem the coupon for the order.
     ///
-    /// @param subtotal price of all lines in minor units, from which the discount is calculated
+    /// @param subtotal the price of all lines in minor units, from which the discount is calculated
     @WireName("RedeemCoupon")
     record RedeemCoupon(
             CommandId commandId,
@@ -39,8 +39,8 @@ public sealed interface CouponCommand extends Message {
             long subtotal)
             implements CouponCommand {}
 
-    /// The order was cancelled: make the coupon usable again. Also valid if `RedeemCoupon` has not
-    /// arrived.
+    /// Compensating command. The order was cancelled: make the coupon usable again. Also valid if
+    /// `RedeemCoupon` has not arrived.
     @WireName("ReturnCoupon")
     record ReturnCoupon(CommandId commandId, OrderId orderId, CouponCode couponCode)
             implements CouponCommand {}

@@ -8,7 +8,7 @@ import com.winemall.contracts.WireName;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// An event of one member's claim in a campaign, sent by coupon-service.
+/// An event about a member's coupon claim, published by coupon-service.
 public sealed interface CouponEvent extends Message {
 
     CampaignId campaignId();
@@ -38,8 +38,9 @@ public sealed interface CouponEvent extends Message {
 
     /// A member is on the waitlist for a coupon.
     ///
-    /// @param position from 1
-    /// @param campaignName only when the member has just joined, not when the waitlist has moved
+    /// @param position the 1-based waitlist position
+    /// @param campaignName the campaign name; present only when the member has just joined, not
+    ///   when the waitlist has moved
     @WireName("CouponQueued")
     record CouponWaitlisted(
             CampaignId campaignId,

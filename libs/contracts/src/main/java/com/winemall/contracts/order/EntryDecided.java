@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The result of a customer's entry to a sale.
 ///
-/// @param outcome as answered to the customer, such as ADMITTED or SOLD_OUT
-/// @param number position among the admitted customers, from 1
+/// @param outcome the outcome returned to the customer, such as ADMITTED or SOLD_OUT
+/// @param number the 1-based position among the admitted customers
 @WireName("EntryDecided")
 public record EntryDecided(
         SaleId saleId,

@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
 
 /// An invoice or a credit note was issued, and order-service has stored its PDF.
 ///
-/// @param number as printed on the document
-/// @param total with VAT, in minor units; it is positive for a credit note, too
-/// @param corrects the number of the invoice that it corrects or replaces; else absent
+/// @param number the invoice or credit note number, as printed
+/// @param total the total including VAT, in minor units; positive for credit notes too
+/// @param corrects the number of the invoice that it corrects or replaces; otherwise absent
 @WireName("InvoiceIssued")
 public record InvoiceIssued(
         UUID invoiceId,

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// An event of one order, sent by order-service.
+/// An order event, published by order-service.
 public sealed interface OrderEvent extends Message {
 
     OrderId orderId();
@@ -37,12 +37,13 @@ public sealed interface OrderEvent extends Message {
 
     /// A customer placed an order. The saga decides whether it is accepted.
     ///
-    /// @param paymentWindow time to pay after the order is accepted
-    /// @param reservationWindow time to pay if the order was backordered
+    /// @param paymentWindow the time to pay after the order is accepted
+    /// @param reservationWindow the time to pay if the order was backordered
     /// @param waitUntil when the order leaves the backorder queue without stock
-    /// @param delivery the rate, fixed when the order is placed; absent if it is not sent, or free
-    /// @param zone of the shop, such as Asia/Seoul: a window of an hour or more does not end in its
-    ///   night
+    /// @param delivery the delivery rate, fixed when the order is placed; absent if the order is
+    ///   not shipped or delivery is free
+    /// @param zone the shop's time zone, such as Asia/Seoul; a window of an hour or more never ends
+    ///   at night there
     /// @param won true if the order was won in a ballot, and otherwise absent
     @WireName("OrderPlaced")
     record OrderPlaced(
@@ -65,17 +66,16 @@ public sealed interface OrderEvent extends Message {
             lines = List.copyOf(lines);
         }
 
-        /// Returns whether the order sends bottles of another one again. No other order has an
-        /// agreed price of 0.
+        /// Returns whether this is a replacement order. No other order has an agreed price of 0.
         public boolean replacesBottles() {
             return lines.stream().anyMatch(line -> Objects.equals(line.unitPrice(), 0L));
         }
     }
 
-    /// The customer has more time to pay.
+    /// The payment deadline was extended.
     ///
     /// @param paymentDueAt the new deadline
-    /// @param heldUntil when the hold of the stock expires
+    /// @param heldUntil when the stock hold expires
     @WireName("PaymentExtended")
     record PaymentExtended(OrderId orderId, long version, Instant paymentDueAt, Instant heldUntil)
             implements OrderEvent {}
@@ -83,7 +83,7 @@ public sealed interface OrderEvent extends Message {
     /// The customer has gone to the payment provider's page. The order keeps its status, and the
     /// saga does not read this event.
     ///
-    /// @param paymentDueAt end of the payment window
+    /// @param paymentDueAt the payment deadline
     @WireName("PaymentPageOpened")
     record PaymentPageOpened(OrderId orderId, long version, Instant openedAt, Instant paymentDueAt)
             implements OrderEvent {}
@@ -91,9 +91,10 @@ public sealed interface OrderEvent extends Message {
     /// The customer will pay at pick-up or by transfer, and the stock is held until the deadline.
     /// It is sent again if the customer changes the payment method.
     ///
-    /// @param amount what is left to pay, in minor units
-    /// @param code shown by the customer at the counter; it and the store are absent for a transfer
-    /// @param lines what is set aside; absent in messages of version 1.0.0
+    /// @param amount the outstanding balance, in minor units
+    /// @param code the pick-up code shown by the customer at the counter; it and the store are
+    ///   absent for a transfer
+    /// @param lines the reserved lines; absent in messages of version 1.0.0
     @WireName("WayToPayChosen")
     record PaymentMethodChosen(
             OrderId orderId,
@@ -117,10 +118,12 @@ public sealed interface OrderEvent extends Message {
     /// The amount, the deadline or the bank account differs from what the customer was last asked
     /// to pay. The saga does not read this event.
     ///
-    /// @param amount what is left to pay, in minor units; 0 if a paid order no longer lacks money
-    /// @param paymentDueAt absent for a paid order that lacks money, because it has no deadline
-    /// @param code shown by the customer at the counter, if the order has one
-    /// @param newAccount present only if the bank account has changed
+    /// @param amount the outstanding balance, in minor units; 0 if a paid order is no longer
+    ///   underpaid
+    /// @param paymentDueAt the payment deadline; absent for a paid order with an outstanding
+    ///   balance
+    /// @param code the pick-up code shown by the customer at the counter, if the order has one
+    /// @param newAccount the new bank account; present only if it has changed
     @WireName("PaymentRequestRevised")
     record PaymentRequestRevised(
             OrderId orderId,
@@ -139,13 +142,14 @@ public sealed interface OrderEvent extends Message {
     @WireName("OrderUpdated")
     record OrderUpdated(OrderId orderId, long version, Instant updatedAt) implements OrderEvent {}
 
-    /// Staff have recorded money that did not go through the payment provider, or have withdrawn
-    /// such an entry. Amounts are in minor units.
+    /// Staff recorded an offline payment transaction, or reversed such an entry. Amounts are in
+    /// minor units.
     ///
-    /// @param missing what the customer still has to pay afterwards
-    /// @param surplus what staff have to give back afterwards
-    /// @param by the name of the member of staff
-    /// @param movedTo the new order that this lapsed one's money pays for; else absent
+    /// @param missing the outstanding balance afterwards
+    /// @param surplus the overpayment that staff must refund afterwards
+    /// @param by the name of the staff member
+    /// @param movedTo the new order to which this lapsed order's payment was moved; otherwise
+    ///   absent
     @WireName("MoneyRecorded")
     record MoneyRecorded(
             OrderId orderId,
@@ -184,7 +188,7 @@ public sealed interface OrderEvent extends Message {
                     null);
         }
 
-        /// What staff have done in the account of the order.
+        /// The kind of entry that staff made in the order's account.
         public enum Kind {
             RECEIVED,
             GIVEN_BACK,
@@ -200,9 +204,9 @@ public sealed interface OrderEvent extends Message {
 
     /// The payment was captured; the order will be shipped.
     ///
-    /// @param units sum over all lines, in which a case counts once
-    /// @param total in minor units
-    /// @param again true if staff have withdrawn an earlier payment of the order; else absent
+    /// @param units the sum over all lines, in which a case counts once
+    /// @param total the order total in minor units
+    /// @param again true if staff have withdrawn an earlier payment of the order; otherwise absent
     @WireName("OrderPaid")
     record OrderPaid(
             OrderId orderId,
@@ -239,11 +243,11 @@ public sealed interface OrderEvent extends Message {
     /// The customer or an operator cancelled the order, or the payment could not be captured in
     /// time. Final: earlier and later messages about the order do not change it.
     ///
-    /// @param reason CUSTOMER_REQUEST, OPERATOR or OVERDUE. An order whose payment staff have
-    ///   withdrawn can also end with PAYMENT_TIMEOUT or SOLD_AT_COUNTER
-    /// @param note comment of the customer or operator
-    /// @param writtenOff refunded units that are not sold again; absent if there are none
-    /// @param message what an operator wrote for the customer
+    /// @param reason the cancellation reason: CUSTOMER_REQUEST, OPERATOR or OVERDUE. An order whose
+    ///   payment staff have withdrawn can also end with PAYMENT_TIMEOUT or SOLD_AT_COUNTER
+    /// @param note the customer's or operator's comment
+    /// @param writtenOff the refunded units that are not restocked; absent if there are none
+    /// @param message the operator's message to the customer
     @WireName("OrderCancelRequested")
     record OrderCancelRequested(
             OrderId orderId,
@@ -267,15 +271,15 @@ public sealed interface OrderEvent extends Message {
         }
     }
 
-    /// A part of the order was cancelled or refunded; the order goes on with the rest. Sent again
-    /// until the saga has published `OrderStockReduced`.
+    /// The order was partially cancelled or refunded, and continues with the remaining items. Sent
+    /// again until the saga has published `OrderStockReduced`.
     ///
     /// @param removed the cancelled or refunded units; empty if only units that were written off
     ///   are for sale again
-    /// @param left what the order has left of each wine
-    /// @param total of the rest, in minor units
-    /// @param repriced by how much the rest has become dearer, in minor units, because it no longer
-    ///   reaches the minimum of its coupon or of free delivery; absent if it has not
+    /// @param left the remaining quantity of each wine
+    /// @param total the remaining total, in minor units
+    /// @param repriced the price increase of the remaining items, in minor units, because they no
+    ///   longer reach the coupon minimum or the free delivery threshold; absent if there is none
     /// @param couponLapsed whether the order has lost all of its discount in this way, so that its
     ///   coupon is to be returned
     @WireName("OrderReduced")
@@ -296,10 +300,10 @@ public sealed interface OrderEvent extends Message {
         }
     }
 
-    /// A paid order goes to another address, or has another note for the courier.
+    /// The delivery address or courier note of a paid order changed.
     ///
-    /// @param byStaff else by the customer
-    /// @param deliveryAddress as in [Purchase]
+    /// @param byStaff whether staff made the change rather than the customer
+    /// @param deliveryAddress the delivery address on one line, without name and phone
     @WireName("AddressChanged")
     record AddressChanged(
             OrderId orderId,
@@ -310,11 +314,11 @@ public sealed interface OrderEvent extends Message {
             String deliveryAddress)
             implements OrderEvent {}
 
-    /// The order was handed to the carrier. Sent again when a parcel is added.
+    /// The order was handed to the carrier. Resent when a parcel is added.
     ///
-    /// @param parcels all of them, and at least one
-    /// @param corrected whether an earlier event had the wrong carrier or number
-    /// @param lines what was sent
+    /// @param parcels all parcels of the order; at least one
+    /// @param corrected whether an earlier event had the wrong carrier or tracking number
+    /// @param lines the shipped lines
     @WireName("OrderShipped")
     record OrderShipped(
             OrderId orderId,
@@ -354,7 +358,7 @@ public sealed interface OrderEvent extends Message {
             OrderId orderId, long version, CustomerId customerId, Instant withdrawnAt)
             implements OrderEvent {}
 
-    /// The store in which the order is to be collected has a new address.
+    /// The order's pick-up store has a new address.
     @WireName("StoreMoved")
     record StoreMoved(
             OrderId orderId,
@@ -382,10 +386,9 @@ public sealed interface OrderEvent extends Message {
             OrderId orderId, long version, CustomerId customerId, OrderId boxId, Instant addedAt)
             implements OrderEvent {}
 
-    /// The customer has declared the withdrawal from the purchase of these units, and will give
-    /// them back.
+    /// The customer exercised the right of withdrawal for these units, and will return them.
     ///
-    /// @param reason absent counts as a change of mind
+    /// @param reason the return reason; absent means a change of mind
     @WireName("WithdrawalRequested")
     record WithdrawalRequested(
             OrderId orderId,
@@ -411,10 +414,10 @@ public sealed interface OrderEvent extends Message {
             Instant endedAt)
             implements OrderEvent {}
 
-    /// The order waits for its customer in a shop.
+    /// The order is ready for pick-up.
     ///
-    /// @param code shown by the customer to collect it
-    /// @param collectBy afterwards the order is cancelled
+    /// @param code the pick-up code
+    /// @param collectBy the pick-up deadline, after which the order is cancelled
     /// @param extended whether the order was ready before, and has a later `collectBy` now
     @WireName("OrderReady")
     record OrderReady(
@@ -437,17 +440,18 @@ public sealed interface OrderEvent extends Message {
 
     /// The customer received a refund.
     ///
-    /// @param amount in minor units
+    /// @param amount the refund amount in minor units
     /// @param settlement how staff paid it, in their words for the customer; absent if the payment
     ///   provider did
-    /// @param message what staff wrote for the customer
-    /// @param inFull whether, with all refunds so far, nothing of the payment is kept
+    /// @param message the staff message to the customer
+    /// @param inFull whether the payment is now fully refunded
     /// @param removed the units that this refund is for, which are none if only the price was
     ///   lowered
     /// @param kept the units that the order still has
-    /// @param repriced as in `OrderReduced`; the refund is smaller by this amount
-    /// @param deduction what staff have chosen not to refund for the removed units, in minor units;
-    ///   absent if there is none
+    /// @param repriced the price increase described in `OrderReduced`, which is deducted from the
+    ///   refund
+    /// @param deduction the amount that staff chose not to refund for the removed units, in minor
+    ///   units; absent if there is none
     /// @param delivery the part of the amount that is for the delivery; absent if there is none
     /// @param bought the units that were paid for; absent if the order still has all of them
     @WireName("OrderRefunded")
@@ -476,8 +480,8 @@ public sealed interface OrderEvent extends Message {
 
     /// The payment provider cannot make a refund. Staff have to settle it.
     ///
-    /// @param amount in minor units
-    /// @param reason the provider's
+    /// @param amount the refund amount in minor units
+    /// @param reason the reason given by the payment provider
     /// @param wasConfirmed whether `OrderRefunded` was sent for it before
     @WireName("RefundFailed")
     record RefundFailed(
@@ -489,10 +493,10 @@ public sealed interface OrderEvent extends Message {
             Instant failedAt)
             implements OrderEvent {}
 
-    /// The customer's bank disputes the payment. The order is not sent meanwhile.
+    /// The customer's bank disputes the payment. The order is not shipped meanwhile.
     ///
-    /// @param amount in minor units
-    /// @param reason the provider's
+    /// @param amount the disputed amount in minor units
+    /// @param reason the reason given by the payment provider
     /// @param respondBy the deadline for evidence; absent if the provider names none
     @WireName("PaymentDisputed")
     record PaymentDisputed(
@@ -504,10 +508,10 @@ public sealed interface OrderEvent extends Message {
             Instant disputedAt)
             implements OrderEvent {}
 
-    /// The customer's bank has decided a dispute for the customer, and has taken money back.
+    /// The customer's bank decided a dispute in the customer's favour and charged the payment back.
     ///
-    /// @param amount in minor units
-    /// @param inFull whether the shop keeps nothing of the payment
+    /// @param amount the chargeback amount in minor units
+    /// @param inFull whether nothing of the payment remains
     @WireName("PaymentChargedBack")
     record PaymentChargedBack(
             OrderId orderId, long version, long amount, boolean inFull, Instant chargedBackAt)

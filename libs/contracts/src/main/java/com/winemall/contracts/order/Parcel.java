@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /// One parcel of a shipment.
 ///
-/// @param trackingUrl the carrier's page about it; absent if the shop does not know the carrier
+/// @param trackingNumber the carrier's tracking number
+/// @param trackingUrl the URL of the tracking page; absent if the carrier is unknown
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Parcel(String trackingNumber, @Nullable String trackingUrl) {}

@@ -7,18 +7,19 @@ import com.winemall.contracts.PricedLine;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What a customer bought and how it reaches them, for the contract that they get by mail.
+/// The items and delivery details of a purchase, for the contract that is emailed to the customer.
 ///
-/// @param discount in minor units, on all lines together
-/// @param deliveryCost in minor units, as it was charged; absent if none was
-/// @param storeName where it is collected; absent if it is sent, or staff decide
-/// @param toAddress whether it is sent to the address in the order
-/// @param termsVersion of the merchant's terms that the customer was shown, or else that were in
-///   force
-/// @param deliveryAddress on one line, without name and phone; absent unless it is sent
-/// @param replaces the order whose bottles this one replaces at no charge; else absent
-/// @param withdrawalDays for how many days the wine can be returned, as agreed when it was ordered
-/// @param vat absent if the merchant had named no rate when it was ordered
+/// @param discount the total discount, in minor units
+/// @param deliveryCost the delivery cost charged, in minor units; absent if there was none
+/// @param storeName the pick-up store; absent if it is shipped, or staff decide
+/// @param toAddress whether it is shipped to the address in the order
+/// @param termsVersion the version of the merchant's terms that the customer was shown, or else
+///   that were in force
+/// @param deliveryAddress the delivery address on one line, without name and phone; absent unless
+///   it is shipped
+/// @param replaces the order whose bottles this one replaces at no charge; otherwise absent
+/// @param withdrawalDays the return period in days, as agreed at the time of the order
+/// @param vat the included VAT; absent if no rate was configured at the time of the order
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Purchase(
         List<PricedLine> lines,

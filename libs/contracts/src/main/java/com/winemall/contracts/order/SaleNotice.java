@@ -35,8 +35,9 @@ public sealed interface SaleNotice extends Message {
 
     /// The merchant cancelled a sale in which the customer took part or waited.
     ///
-    /// @param ticket 0 for the whole offer; if its other wines stay, the number of the wine, from 1
-    /// @param message the merchant's words
+    /// @param ticket the 1-based number of the cancelled wine, or 0 if the whole offer was
+    ///   cancelled
+    /// @param message the merchant's message
     @WireName("SaleCalledOff")
     record SaleCancelled(
             SaleId saleId,
@@ -50,7 +51,7 @@ public sealed interface SaleNotice extends Message {
 
     /// The customer joined the waitlist.
     ///
-    /// @param position from 1
+    /// @param position the 1-based waitlist position
     @WireName("QueueJoined")
     record WaitlistJoined(
             SaleId saleId,
@@ -73,11 +74,12 @@ public sealed interface SaleNotice extends Message {
             @Nullable LocalizedText wine)
             implements SaleNotice {}
 
-    /// Units of an allocation are the customer's until a time. Sent again for another quantity.
+    /// The customer was offered units of an allocation until a deadline. Resent if the quantity
+    /// changes.
     ///
-    /// @param shares one for each wine that is on offer to the customer
-    /// @param minimumBottles that the customer's order must have; absent if there is no minimum
-    /// @param message the merchant's words about the offer, if there are any
+    /// @param shares one share per wine offered to the customer
+    /// @param minimumBottles the minimum order size in bottles; absent if there is none
+    /// @param message the merchant's message about the offer, if any
     @WireName("AllocationOffered")
     record AllocationOffered(
             SaleId saleId,
@@ -95,9 +97,9 @@ public sealed interface SaleNotice extends Message {
         }
     }
 
-    /// The time to decide ends soon, and the customer has not.
+    /// The allocation offer expires soon, and the customer has not decided.
     ///
-    /// @param minimumBottles that the customer's order must have; absent if there is no minimum
+    /// @param minimumBottles the minimum order size in bottles; absent if there is none
     @WireName("AllocationEnding")
     record AllocationEnding(
             SaleId saleId,
@@ -116,8 +118,8 @@ public sealed interface SaleNotice extends Message {
 
     /// A customer's share of one wine of an allocation.
     ///
-    /// @param quantity 0 if the customer can only request some
-    /// @param price of one unit in minor units
+    /// @param quantity the offered units; 0 if the customer can only request some
+    /// @param price the unit price in minor units
     /// @param packSize the bottles in one unit; absent for single bottles
     /// @param unitMl the millilitres in one unit, for the price per litre
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -142,7 +144,8 @@ public sealed interface SaleNotice extends Message {
 
     /// The customer has entered a ballot, or has changed the entry.
     ///
-    /// @param ticket `at` in microseconds since 1970, so that each change has a number of its own
+    /// @param ticket the value of `at` in microseconds since the Unix epoch, so that each change
+    ///   has a number of its own
     /// @param items the wines that the entry asks for
     /// @param receipt a compact JWS with which the customer can prove the entry
     @WireName("BallotEntered")
@@ -162,7 +165,7 @@ public sealed interface SaleNotice extends Message {
         }
     }
 
-    /// What an entry asks of one wine of a ballot.
+    /// The quantity of one wine that a ballot entry requests.
     ///
     /// @param packSize the bottles in one unit; absent for single bottles
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -170,7 +173,7 @@ public sealed interface SaleNotice extends Message {
 
     /// The customer has withdrawn the entry to a ballot.
     ///
-    /// @param ticket `at` in microseconds since 1970
+    /// @param ticket the value of `at` in microseconds since the Unix epoch
     @WireName("BallotEntryWithdrawn")
     record BallotEntryWithdrawn(
             SaleId saleId, CustomerId customerId, long ticket, String eventName, Instant at)
@@ -178,7 +181,7 @@ public sealed interface SaleNotice extends Message {
 
     /// The list of a ballot has closed, and has a line for the customer's entry.
     ///
-    /// @param ticket 0: each customer is told once
+    /// @param ticket the notice number; always 0, because each customer is notified once
     /// @param listHash the SHA-256 hash of the list's last line, in hexadecimal
     /// @param receipt a compact JWS of that hash
     @WireName("BallotListed")
@@ -193,10 +196,10 @@ public sealed interface SaleNotice extends Message {
             Instant at)
             implements SaleNotice {}
 
-    /// The customer's lot has won nothing in the draw of a ballot.
+    /// The customer did not win in the ballot draw.
     ///
-    /// @param ticket 0: each customer is told once
-    /// @param until bottles that winners do not pay for go to the next lots until then
+    /// @param ticket the notice number; always 0, because each customer is notified once
+    /// @param until the time until which unpaid bottles pass to the next lots
     /// @param excluded whether staff have excluded the entry, so that it can win nothing later
     @WireName("BallotLost")
     record BallotLost(
@@ -215,7 +218,7 @@ public sealed interface SaleNotice extends Message {
     ///
     /// @param ticket the number of the wine, from 1
     /// @param getsSome whether the customer has an order for a part of the win
-    /// @param until a lot without an order gets bottles that come back until then
+    /// @param until the time until which a lot without an order can receive released bottles
     @WireName("BallotWinReduced")
     record BallotWinReduced(
             SaleId saleId,
@@ -231,9 +234,9 @@ public sealed interface SaleNotice extends Message {
     /// Staff have excluded the customer's entry from a ballot, or have given another reason for
     /// that.
     ///
-    /// @param ticket `at` in microseconds since 1970
-    /// @param reason the words of staff
-    /// @param until the exclusion can be taken back until then
+    /// @param ticket the value of `at` in microseconds since the Unix epoch
+    /// @param reason the reason given by staff
+    /// @param until the deadline for reversing the exclusion
     @WireName("BallotEntryExcluded")
     record BallotEntryExcluded(
             SaleId saleId,
@@ -245,9 +248,9 @@ public sealed interface SaleNotice extends Message {
             Instant at)
             implements SaleNotice {}
 
-    /// Staff have taken the exclusion of the customer's entry back.
+    /// Staff reversed the exclusion of the customer's entry.
     ///
-    /// @param ticket `at` in microseconds since 1970
+    /// @param ticket the value of `at` in microseconds since the Unix epoch
     @WireName("BallotEntryReadmitted")
     record BallotEntryReadmitted(
             SaleId saleId, CustomerId customerId, long ticket, String eventName, Instant at)

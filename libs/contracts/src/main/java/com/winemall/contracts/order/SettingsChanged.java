@@ -5,19 +5,20 @@ import com.winemall.contracts.WireName;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// The merchant's settings after a change, sent by order-service. Each message has all saved
-/// sections, so a consumer needs only the one with the highest version.
+/// The merchant's settings after a change, sent by order-service. Each message is a snapshot of all
+/// saved sections, so a consumer needs only the one with the highest version.
 ///
-/// @param shop the same in all messages, so that they share a partition
+/// @param shop the partition key, which is the same in all messages
 /// @param document the JSON of `SavedSettings` in `libs/settings`. It is a string, so that a
 ///   consumer also stores the fields that only newer versions know.
-/// @param newBankAccount present only in the first message about the change that has saved it
+/// @param newBankAccount the new bank account; present only in the first message about the change
+///   that has saved it
 @WireName("SettingsChanged")
 public record SettingsChanged(
         String shop, long version, String document, @Nullable NewBankAccount newBankAccount)
         implements Message {
 
-    /// The account to which customers transfer from now on.
+    /// The new bank account for customer transfers.
     ///
     /// @param savedBy the name of the administrator
     public record NewBankAccount(

@@ -35,13 +35,13 @@ public sealed interface OrderOutcome extends Message {
     ///
     /// @param couponCode the code in the order; without a discount if the coupon was no longer
     ///   valid when the order left the backorder queue
-    /// @param subtotal in minor units
-    /// @param discount in minor units
-    /// @param total amount to pay in minor units: subtotal - discount + delivery cost
-    /// @param paymentDueAt end of the payment window
-    /// @param couponMinimum the subtotal that the redeemed coupon demands, in minor units; absent
+    /// @param subtotal the subtotal in minor units
+    /// @param discount the discount in minor units
+    /// @param total the amount to pay in minor units: subtotal - discount + delivery cost
+    /// @param paymentDueAt the payment deadline
+    /// @param couponMinimum the subtotal that the redeemed coupon requires, in minor units; absent
     ///   if there is none
-    /// @param saleId the sale that the order comes from; absent for the shelf
+    /// @param saleId the sale that the order comes from; absent for the catalogue
     /// @param won true if the order was won in a ballot, and otherwise absent
     @WireName("OrderCompleted")
     record OrderCompleted(
@@ -64,9 +64,9 @@ public sealed interface OrderOutcome extends Message {
         }
     }
 
-    /// The order is backordered. Sent again when its position changes.
+    /// The order is backordered. Resent when its position changes.
     ///
-    /// @param position from 1
+    /// @param position the 1-based position in the backorder queue
     @WireName("OrderAwaitingStock")
     record OrderAwaitingStock(
             OrderId orderId,
@@ -85,8 +85,8 @@ public sealed interface OrderOutcome extends Message {
 
     /// The stock of a reduced order is settled.
     ///
-    /// @param version of the saga, which does not change by this
-    /// @param orderVersion version of the order after the adjustment
+    /// @param version the saga version, which this outcome does not change
+    /// @param orderVersion the order version after the adjustment
     @WireName("OrderStockReduced")
     record OrderStockReduced(
             OrderId orderId, long version, CustomerId customerId, long orderVersion)
@@ -95,10 +95,10 @@ public sealed interface OrderOutcome extends Message {
     /// The order is cancelled, and its stock and coupon are released.
     ///
     /// @param shortages the lines without enough stock, for STOCK_OUT and PRODUCT_NOT_FOUND
-    /// @param couponProblem for COUPON_REJECTED
-    /// @param note comment of the customer or operator
-    /// @param message what an operator wrote for the customer
-    /// @param replacement true if the order was to send bottles of another one again; else absent
+    /// @param couponProblem the rejection reason, for COUPON_REJECTED
+    /// @param note the customer's or operator's comment
+    /// @param message the operator's message to the customer
+    /// @param replacement true if this was a replacement order; otherwise absent
     @WireName("OrderCanceled")
     record OrderCanceled(
             OrderId orderId,

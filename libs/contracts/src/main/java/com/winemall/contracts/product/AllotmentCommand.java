@@ -17,10 +17,10 @@ public sealed interface AllotmentCommand extends ProductCommand {
         return saleId().toString();
     }
 
-    /// Set units aside for a planned sale: those that there are now, and the missing ones as they
-    /// come in. Has no effect once the sale has its allotment.
+    /// Earmark units for a planned sale: those in stock now, and the rest as they arrive. Has no
+    /// effect once the sale has its allotment.
     ///
-    /// @param version of the plan; a newer one replaces it, an older one has no effect
+    /// @param version the plan version; a newer one replaces the plan, and an older one is ignored
     /// @param offerId the offer that the sale is an item of; absent if that is `saleId`
     @WireName("EarmarkStock")
     record EarmarkStock(
@@ -35,8 +35,9 @@ public sealed interface AllotmentCommand extends ProductCommand {
     /// Reserve all units of a sale, or none, beginning with those earmarked for it. If it has an
     /// allotment with fewer units, that one grows.
     ///
-    /// @param quantity includes the units that `ReduceAllotment` has taken out, so it never falls
-    /// @param price of one unit in minor units; the list price if absent
+    /// @param quantity the allotted units, including those that `ReduceAllotment` has removed, so
+    ///   the value never decreases
+    /// @param price the unit price in minor units; the list price if absent
     /// @param offerId the offer that the sale is an item of; absent if that is `saleId`
     @WireName("AllotStock")
     record AllotStock(
@@ -48,12 +49,12 @@ public sealed interface AllotmentCommand extends ProductCommand {
             @Nullable SaleId offerId)
             implements AllotmentCommand {}
 
-    /// The open sale sells fewer units. The numbers are totals, so a repeated or late command has
-    /// no effect. Units that orders have drawn are never taken.
+    /// Reduce the allotment of an open sale. The numbers are running totals, so the command is
+    /// idempotent and safe to deliver late. Units that orders have drawn are never taken.
     ///
-    /// @param givenBack units that go back to the stock
-    /// @param writtenOff units that leave the stock, without being for sale in between
-    /// @param reason for the last units that were written off
+    /// @param givenBack the units that go back to the stock
+    /// @param writtenOff the units that leave the stock, without being for sale in between
+    /// @param reason the reason for the latest write-off
     @WireName("ReduceAllotment")
     record ReduceAllotment(
             CommandId commandId,
@@ -63,10 +64,11 @@ public sealed interface AllotmentCommand extends ProductCommand {
             @Nullable String reason)
             implements AllotmentCommand {}
 
-    /// Note how many units of the allotment are promised to customers, so that a sale at the
-    /// counter takes other units first. The reply is `AllotmentReduced`, with its earlier total.
+    /// Record how many units of the allotment are promised to customers, so that a point of sale
+    /// (POS) transaction takes other units first. The reply is `AllotmentReduced`, with its earlier
+    /// total.
     ///
-    /// @param quantity includes the units that orders have drawn
+    /// @param quantity the promised units, including those that orders have drawn
     /// @param at when the sale counted them; a command with an earlier time than the last one has
     ///   no effect
     @WireName("PromiseAllotment")
@@ -77,8 +79,8 @@ public sealed interface AllotmentCommand extends ProductCommand {
     ///
     /// @param heir the target release, which gets them instead if it is planned or open with this
     ///   product
-    /// @param writtenOff as in `ReduceAllotment`, which this command may overtake; absent if there
-    ///   are none
+    /// @param writtenOff the written-off units, as in `ReduceAllotment`, which this command may
+    ///   overtake; absent if there are none
     @WireName("ReturnAllotment")
     record ReturnAllotment(
             CommandId commandId, SaleId saleId, @Nullable SaleId heir, @Nullable Integer writtenOff)

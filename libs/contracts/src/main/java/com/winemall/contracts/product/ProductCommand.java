@@ -14,9 +14,9 @@ public sealed interface ProductCommand extends Message
 
     CommandId commandId();
 
-    /// Hold an order's units for longer, unless there are backorders for one of its products.
+    /// Extend an order's stock hold, unless there are backorders for one of its products.
     ///
-    /// @param until when the hold is to expire; one that expires later stays as it is
+    /// @param until the new expiry; a hold that already expires later is unchanged
     /// @param despiteQueue whether the shop has granted the time, so that backorders do not matter
     @WireName("ExtendHold")
     record ExtendHold(

@@ -8,7 +8,7 @@ import com.winemall.contracts.WireName;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// An event of one product, sent by product-service.
+/// A product event, published by product-service.
 public sealed interface ProductEvent extends Message {
 
     ProductId productId();
@@ -22,10 +22,10 @@ public sealed interface ProductEvent extends Message {
         return productId().toString();
     }
 
-    /// The product is sold in units of so many bottles from now on. A product for which this was
-    /// never sent is sold in single bottles.
+    /// The product's pack size (bottles per unit) changed. A product for which this was never sent
+    /// is sold in single bottles.
     ///
-    /// @param version counts these events of the product, apart from those about its stock
+    /// @param version the pack size version, independent of the stock version
     @WireName("PackSizeChanged")
     record PackSizeChanged(ProductId productId, long version, int packSize)
             implements ProductEvent {}
@@ -37,7 +37,7 @@ public sealed interface ProductEvent extends Message {
 
     /// The product is for sale again, after its backorders were filled.
     ///
-    /// @param available units that are for sale now
+    /// @param available the units that are for sale now
     @WireName("StockReplenished")
     record StockReplenished(
             ProductId productId, long version, LocalizedText title, int available, Instant at)

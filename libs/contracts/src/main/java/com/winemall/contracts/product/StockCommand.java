@@ -14,8 +14,8 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A command of the saga about an order's stock. Each contains the lines, because it may arrive
-/// before `ReserveStock`.
+/// A saga command for an order's stock. Each contains the lines, because it may arrive before
+/// `ReserveStock`.
 public sealed interface StockCommand extends ProductCommand {
 
     OrderId orderId();
@@ -29,8 +29,8 @@ public sealed interface StockCommand extends ProductCommand {
 
     /// Reserve all lines of the order, or none.
     ///
-    /// @param holdFor duration of the hold if the units are in stock now
-    /// @param holdForWhenServed duration of the hold once a backorder is filled
+    /// @param holdFor the duration of the hold if the units are in stock now
+    /// @param holdForWhenServed the duration of the hold once a backorder is filled
     /// @param waitUntil when the order leaves the backorder queue without stock
     @WireName("ReserveStock")
     record ReserveStock(
@@ -48,7 +48,7 @@ public sealed interface StockCommand extends ProductCommand {
             lines = List.copyOf(lines);
         }
 
-        /// Returns the sale from whose allotment this wine is drawn, or null for the shelf.
+        /// Returns the sale from whose allotment this wine is drawn, or null for the catalogue.
         public @Nullable SaleId saleOf(ProductId wine) {
             return OrderLine.saleOf(wine, lines, saleId);
         }
@@ -66,8 +66,8 @@ public sealed interface StockCommand extends ProductCommand {
     /// The order was reduced: take back the removed units. Has no effect on an order that has
     /// ended.
     ///
-    /// @param orderVersion version of the order after the adjustment
-    /// @param left what the order has left of each wine
+    /// @param orderVersion the order version after the adjustment
+    /// @param left the remaining quantity of each wine
     @WireName("ReduceStock")
     record ReduceStock(
             CommandId commandId, OrderId orderId, long orderVersion, List<ReducedLine> left)
@@ -84,8 +84,8 @@ public sealed interface StockCommand extends ProductCommand {
         }
     }
 
-    /// The order was cancelled before its payment: release its units. Also valid if `ReserveStock`
-    /// has not arrived.
+    /// Compensating command. The order was cancelled before its payment: release its units. Also
+    /// valid if `ReserveStock` has not arrived.
     @WireName("ReleaseStock")
     record ReleaseStock(CommandId commandId, OrderId orderId, List<OrderLine> lines)
             implements StockCommand {
@@ -94,10 +94,10 @@ public sealed interface StockCommand extends ProductCommand {
         }
     }
 
-    /// The order was cancelled after its payment: take its units back. Also valid if `CommitStock`
-    /// has not arrived.
+    /// Compensating command. The order was cancelled after its payment: take its units back. Also
+    /// valid if `CommitStock` has not arrived.
     ///
-    /// @param writtenOff units that do not come back; absent if there are none
+    /// @param writtenOff the units that are not restocked; absent if there are none
     @WireName("ReturnStock")
     record ReturnStock(
             CommandId commandId,

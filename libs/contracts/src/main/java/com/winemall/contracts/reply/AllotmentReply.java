@@ -16,19 +16,19 @@ public sealed interface AllotmentReply extends OrderReply {
         return saleId().toString();
     }
 
-    /// So many units are set aside for the planned sale. Sent again with the same command id when
-    /// it has more.
+    /// Units are earmarked for the planned sale. Resent with the same command ID when the quantity
+    /// grows.
     @WireName("StockEarmarked")
     record StockEarmarked(CommandId commandId, SaleId saleId, int quantity)
             implements AllotmentReply {}
 
     /// The units are reserved for the sale.
     ///
-    /// @param quantity includes the units that `ReduceAllotment` has taken out
-    /// @param price of one unit in minor units
-    /// @param wine its title; absent only if the reply is repeated after the sale has ended and its
-    ///   wine was deleted
-    /// @param unitMl the millilitres in one unit; absent if the title is
+    /// @param quantity the allotted units, including those that `ReduceAllotment` has removed
+    /// @param price the unit price in minor units
+    /// @param wine the wine's title; absent only if the reply is resent after the sale has ended
+    ///   and its wine was deleted
+    /// @param unitMl the millilitres in one unit; absent if the title is absent
     @WireName("StockAllotted")
     record StockAllotted(
             CommandId commandId,
@@ -39,7 +39,7 @@ public sealed interface AllotmentReply extends OrderReply {
             @Nullable Integer unitMl)
             implements AllotmentReply {}
 
-    /// The allotment has become smaller.
+    /// The allotment was reduced.
     ///
     /// @param quantity all units that it has given back or written off so far
     @WireName("AllotmentReduced")
@@ -47,7 +47,7 @@ public sealed interface AllotmentReply extends OrderReply {
             implements AllotmentReply {}
 
     /// Units that were set aside for the planned sale have been sold at the counter. This has the
-    /// id of the sale's `EarmarkStock`.
+    /// ID of the sale's `EarmarkStock`.
     ///
     /// @param wanted the quantity that the plan is to have from now on
     /// @param quantity the units that are still set aside
@@ -69,8 +69,8 @@ public sealed interface AllotmentReply extends OrderReply {
 
     /// The units that the sale did not sell are back in stock.
     ///
-    /// @param unitsOfHeir all that the target release has now, counted as in `StockAllotted`, if
-    ///   the command named one
+    /// @param unitsOfHeir the target release's new total, counted as in `StockAllotted`, if the
+    ///   command named one
     @WireName("AllotmentReturned")
     record AllotmentReturned(
             CommandId commandId, SaleId saleId, int quantity, @Nullable Integer unitsOfHeir)

@@ -15,8 +15,8 @@ public sealed interface CouponReply extends SagaReply {
 
     /// The coupon is redeemed for the order.
     ///
-    /// @param discount in minor units, at most the subtotal
-    /// @param minimumSubtotal that the coupon demands, in minor units; absent if it has none
+    /// @param discount the discount in minor units, at most the subtotal
+    /// @param minimumSubtotal the coupon's minimum subtotal, in minor units; absent if it has none
     @WireName("CouponRedeemed")
     record CouponRedeemed(
             CommandId commandId, OrderId orderId, long discount, @Nullable Long minimumSubtotal)
@@ -27,7 +27,7 @@ public sealed interface CouponReply extends SagaReply {
     record CouponRejected(CommandId commandId, OrderId orderId, CouponProblem problem)
             implements CouponReply {}
 
-    /// The order uses no coupon any more. A late `RedeemCoupon` for it will be rejected.
+    /// The order no longer uses a coupon. A late `RedeemCoupon` for it will be rejected.
     @WireName("CouponReturned")
     record CouponReturned(CommandId commandId, OrderId orderId) implements CouponReply {}
 }

@@ -15,9 +15,9 @@ public sealed interface ExtensionReply extends OrderReply {
         return orderId().toString();
     }
 
-    /// The order's units are held for longer.
+    /// The order's stock hold was extended.
     ///
-    /// @param heldUntil the hold does not expire before
+    /// @param heldUntil the earliest time at which the hold expires
     @WireName("HoldExtended")
     record HoldExtended(CommandId commandId, OrderId orderId, Instant heldUntil)
             implements ExtensionReply {}

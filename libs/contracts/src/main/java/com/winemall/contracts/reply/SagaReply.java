@@ -4,11 +4,11 @@ import com.winemall.contracts.CommandId;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
 
-/// The reply to a command of the saga.
+/// A participant's reply to a saga command.
 public sealed interface SagaReply extends Message permits StockReply, CouponReply {
 
-    /// Id of the command. The saga ignores a reply to any command but the pending one, except for
-    /// `StockTaken`.
+    /// The command ID, used as the correlation ID. The saga ignores a reply to any command but the
+    /// pending one, except for `StockTaken`.
     CommandId commandId();
 
     OrderId orderId();

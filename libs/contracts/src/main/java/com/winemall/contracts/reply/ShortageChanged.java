@@ -8,8 +8,8 @@ import java.util.List;
 
 /// These paid orders lack units of the product, because they were sold at the counter.
 ///
-/// @param version of the product's shortage; a newer message replaces the earlier ones
-/// @param orders empty once no units are missing
+/// @param version the version of the product's shortage; a newer message replaces the earlier ones
+/// @param orders the affected orders; empty once no units are missing
 @WireName("ShortageChanged")
 public record ShortageChanged(
         CommandId commandId, ProductId productId, long version, List<OrderId> orders)

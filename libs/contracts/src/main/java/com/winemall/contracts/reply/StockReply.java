@@ -33,8 +33,8 @@ public sealed interface StockReply extends SagaReply {
 
     /// The stock was not reserved, not even for a part of the order.
     ///
-    /// @param reason STOCK_OUT, PRODUCT_NOT_FOUND, WAIT_EXPIRED, INELIGIBLE, or OVERDUE if the
-    ///   order was already released
+    /// @param reason the rejection reason: STOCK_OUT, PRODUCT_NOT_FOUND, WAIT_EXPIRED, INELIGIBLE,
+    ///   or OVERDUE if the order was already released
     /// @param shortages the lines without enough stock
     @WireName("StockRejected")
     record StockRejected(
@@ -45,10 +45,10 @@ public sealed interface StockReply extends SagaReply {
         }
     }
 
-    /// The order is backordered. Sent again when its position changes, and followed by
-    /// `StockReserved` or `StockRejected` with the same command id.
+    /// The order is backordered. Resent when its position changes, and followed by `StockReserved`
+    /// or `StockRejected` with the same command ID.
     ///
-    /// @param position from 1
+    /// @param position the 1-based position in the backorder queue
     @WireName("StockAwaited")
     record StockAwaited(
             CommandId commandId,
@@ -65,7 +65,7 @@ public sealed interface StockReply extends SagaReply {
 
     /// The removed units of a reduced order were taken back.
     ///
-    /// @param orderVersion as in the command
+    /// @param orderVersion the order version from the command
     @WireName("StockReduced")
     record StockReduced(CommandId commandId, OrderId orderId, long orderVersion)
             implements StockReply {}
@@ -75,7 +75,7 @@ public sealed interface StockReply extends SagaReply {
     record StockLost(CommandId commandId, OrderId orderId) implements StockReply {}
 
     /// Units that were held for the unpaid order have been sold at the counter. This is sent at
-    /// once with the id of the order's `ReserveStock`, and is also the reply to a later
+    /// once with the ID of the order's `ReserveStock`, and is also the reply to a later
     /// `ReserveStock` or `CommitStock`.
     @WireName("StockTaken")
     record StockTaken(CommandId commandId, OrderId orderId) implements StockReply {}

@@ -5,7 +5,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.WireName;
 import java.time.Instant;
 
-/// The mail to the winner of a ballot was sent, or never will be. The time to pay starts then.
+/// The email to the winner of a ballot was sent, or never will be. The payment window starts then.
 @WireName("WinnerTold")
 public record WinnerTold(CommandId commandId, OrderId orderId, Instant at) implements OrderReply {
 

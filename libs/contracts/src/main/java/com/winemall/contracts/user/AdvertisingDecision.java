@@ -2,11 +2,11 @@ package com.winemall.contracts.user;
 
 import java.time.Instant;
 
-/// A member's latest decision about advertising by e-mail.
+/// A member's latest email marketing consent decision.
 ///
 /// @param agreed false if the consent was withdrawn
-/// @param imported true if the decision comes from the merchant's file; no mail confirms it
-/// @param unsubscribeToken for the link `/api/advertising/unsubscribe?token=`. It can withdraw the
-///   consent, and do nothing else
+/// @param imported true if the decision comes from the merchant's file; no email confirms it
+/// @param unsubscribeToken the token for the link `/api/advertising/unsubscribe?token=`. It can
+///   withdraw the consent, and do nothing else
 public record AdvertisingDecision(
         boolean agreed, Instant at, boolean imported, String unsubscribeToken) {}

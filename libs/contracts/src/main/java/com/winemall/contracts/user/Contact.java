@@ -1,6 +1,8 @@
 package com.winemall.contracts.user;
 
-/// How staff can reach a person who no longer has an account.
+/// The contact details of a customer whose account was deleted.
 ///
-/// @param locale a code such as `ko` or `en`
+/// @param email the email address
+/// @param name the customer's name
+/// @param locale a language code, such as `ko` or `en`
 public record Contact(String email, String name, String locale) {}

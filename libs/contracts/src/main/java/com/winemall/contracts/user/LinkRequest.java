@@ -8,8 +8,8 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A request for a mail with a link. Its token opens the member's account, so it is encrypted as a
-/// JWE, and has a topic that only notification-service may read.
+/// A request for an email with a link. Its token grants access to the member's account, so it is
+/// encrypted as a JWE, and has a topic that only notification-service may read.
 public sealed interface LinkRequest extends Message {
 
     CustomerId customerId();
@@ -22,11 +22,11 @@ public sealed interface LinkRequest extends Message {
         return customerId().toString();
     }
 
-    /// A member has to confirm an e-mail address: the one they signed up with, or a new one.
+    /// A member has to confirm an email address: the one they signed up with, or a new one.
     ///
-    /// @param email where the link is sent
-    /// @param previousEmail gets a notice that the new address will replace it
-    /// @param token for the link `/confirm?token=`
+    /// @param email the address to which the link is sent
+    /// @param previousEmail the old address, which is notified that it will be replaced
+    /// @param token the encrypted token for the link `/confirm?token=`
     @WireName("EmailConfirmationRequested")
     record EmailConfirmationRequested(
             CustomerId customerId,
@@ -38,9 +38,9 @@ public sealed interface LinkRequest extends Message {
             Instant at)
             implements LinkRequest {}
 
-    /// A member has forgotten their password.
+    /// A member requested a password reset.
     ///
-    /// @param token for the link `/reset?token=`
+    /// @param token the encrypted token for the link `/reset?token=`
     @WireName("PasswordResetRequested")
     record PasswordResetRequested(
             CustomerId customerId,
@@ -51,9 +51,9 @@ public sealed interface LinkRequest extends Message {
             Instant at)
             implements LinkRequest {}
 
-    /// The owner of an imported account is to claim it.
+    /// The owner of an imported account is invited to claim it.
     ///
-    /// @param token for the link `/claim?token=`
+    /// @param token the encrypted token for the link `/claim?token=`
     /// @param toGroup whether staff invite a whole group, so that the customer is not waiting for
     ///   it
     @WireName("AccountClaimRequested")
@@ -69,7 +69,7 @@ public sealed interface LinkRequest extends Message {
 
     /// A member is invited to join the shop's staff.
     ///
-    /// @param token for the link `/staff-invitation?token=`
+    /// @param token the encrypted token for the link `/staff-invitation?token=`
     @WireName("StaffInvited")
     record StaffInvited(
             CustomerId customerId,
@@ -80,21 +80,21 @@ public sealed interface LinkRequest extends Message {
             Instant at)
             implements LinkRequest {}
 
-    /// A passkey was added to a member's account. The mail links to the page that resets the
+    /// A passkey was added to a member's account. The email links to the page that resets the
     /// password, and needs no token.
     @WireName("PasskeyAdded")
     record PasskeyAdded(CustomerId customerId, long version, Instant at) implements LinkRequest {}
 
-    /// All administrators are to be told of a change. The mail links to the console, and needs no
-    /// token.
+    /// A security-sensitive change was made, and all administrators must be notified. The email
+    /// links to the console, and needs no token.
     ///
     /// @param customerId the administrator who has made the change, or whose account has caused it
-    /// @param name of that administrator
+    /// @param name the name of that administrator
     /// @param subjects the names of the keys, or the address of the member, that the change is
     ///   about
-    /// @param roles those that the key or the member gets
+    /// @param roles the roles granted to the API key or member
     /// @param formerAdministrator the member whom the change is about, if that member was an
-    ///   administrator before it. That member is told as well.
+    ///   administrator before it. That member is notified as well.
     @WireName("SecurityChangeMade")
     record SecurityChangeMade(
             CustomerId customerId,

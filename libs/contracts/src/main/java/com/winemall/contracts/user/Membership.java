@@ -5,14 +5,16 @@ import com.winemall.contracts.CustomerGroupId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What decides which mails a member gets, and whether the member can log in.
+/// The account state that determines which emails a member receives and whether they can log in.
 ///
 /// @param groups the merchant's groups that the member is in
 /// @param unclaimed true if the merchant has imported the account, and its owner has not claimed it
 /// @param unconfirmed true if the member signed up with the address and has not confirmed it
-/// @param advertising absent if the member has not decided, or has yet to confirm their address
-/// @param minor true if the age check has found a minor and has not been passed since; else absent
-/// @param blocked true if staff have blocked the account; else absent
+/// @param advertising the marketing consent; absent if the member has not decided, or has yet to
+///   confirm their address
+/// @param minor true if the age check has found a minor and has not been passed since; otherwise
+///   absent
+/// @param blocked true if staff have blocked the account; otherwise absent
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Membership(
         List<CustomerGroupId> groups,

@@ -7,7 +7,7 @@ import com.winemall.contracts.WireName;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// An event of one member, sent by user-service.
+/// A member event, published by user-service.
 public sealed interface UserEvent extends Message {
 
     CustomerId customerId();
@@ -22,7 +22,7 @@ public sealed interface UserEvent extends Message {
 
     /// A member registered.
     ///
-    /// @param locale a code such as `ko` or `en`: language of the member's e-mails
+    /// @param locale the language of the member's emails, such as `ko` or `en`
     @WireName("CustomerRegistered")
     record CustomerRegistered(
             CustomerId customerId,
@@ -53,8 +53,8 @@ public sealed interface UserEvent extends Message {
 
     /// A member closed the account. Delete their personal data.
     ///
-    /// @param contact may be kept only while the shop owes the customer money or wine; absent if a
-    ///   repair repeats the event after the account is gone
+    /// @param contact the contact details, which may be kept only while the shop owes the customer
+    ///   money or wine; absent if a repair republishes the event after the account is gone
     @WireName("CustomerLeft")
     record CustomerLeft(CustomerId customerId, long version, Instant at, @Nullable Contact contact)
             implements UserEvent {

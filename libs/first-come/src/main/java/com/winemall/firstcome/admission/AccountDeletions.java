@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// Takes former customers out of all waitlists and lotteries. Each of them has a row in `departure`
+/// Removes deleted accounts from all waitlists and lotteries. Each of them has a row in `departure`
 /// until that is done, so a crash or an outage of Redis only delays it.
 public class AccountDeletions extends LeasedJob<UUID> {
 
@@ -30,8 +30,8 @@ public class AccountDeletions extends LeasedJob<UUID> {
         this.service = service;
     }
 
-    /// Takes these people out of the waitlists after the current transaction has committed. Calling
-    /// it again for the same people is harmless.
+    /// Removes these people from the waitlists after the current transaction commits. This method
+    /// is idempotent.
     public void add(Collection<UUID> people) {
         jdbc.sql(
                         """

@@ -41,18 +41,21 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// Admits people to pools. Redis decides in one round trip, and a refusal needs no database. An
-/// admission or a lot is returned only after PostgreSQL has stored it.
+/// Admits people to pools in first-come, first-served order. Redis decides in one round trip, and a
+/// refusal needs no database. An admission or a lot is returned only after PostgreSQL has stored
+/// it.
 ///
 /// Every method throws, or fails its futures with, Spring's `DataAccessException` if Redis does not
-/// answer, and [com.winemall.starter.database.commit.GroupCommit.Overloaded] if too many requests
+/// respond, and [com.winemall.starter.database.commit.GroupCommit.Overloaded] if too many requests
 /// wait for a commit. An admission that was decided before the exception is stored by a
-/// `ReconcilerWorker`, and a repeated request returns it.
+/// `ReconcilerWorker`, and a retried request returns it.
+///
+/// This class is thread-safe.
 public class AdmissionService {
 
     private static final String IN_LOTTERY = "IN_LOTTERY";
 
-    /// With these replies of the scripts, the request is not decided yet and has to be repeated.
+    /// Script replies that mean the request is undecided and must be retried.
     private static final String NOT_READY = "NOT_READY";
 
     private static final String UNWRITTEN = "UNWRITTEN";
@@ -80,9 +83,8 @@ public class AdmissionService {
     private final Duration timeout;
     private final SecureRandom random = new SecureRandom();
 
-    /// The answers for pools that are unknown or settled, and so will not be rebuilt in Redis. They
-    /// are cached, because the requests of a crowd would otherwise take the database connections
-    /// that a rebuild needs.
+    /// A negative cache for unknown or settled pools, which will not be rebuilt in Redis. Without
+    /// it, a traffic spike would exhaust the database connections that a rebuild needs.
     private final Cache<UUID, Optional<AdmissionResult>> absentPools;
 
     AdmissionService(
@@ -113,9 +115,9 @@ public class AdmissionService {
                         .build();
     }
 
-    /// Decides about arrivals in their order, with one commit.
+    /// Decides arrivals in order, with one commit.
     ///
-    /// @return one for each arrival
+    /// @return one attempt per arrival
     public List<AdmissionAttempt> attempt(UUID poolId, List<Arrival> arrivals) {
         return arrivals.isEmpty() ? List.of() : store(poolId, arrivals, enter(poolId, arrivals));
     }
@@ -151,10 +153,11 @@ public class AdmissionService {
                 .toList();
     }
 
-    /// Refuses entries in bulk, with one call of Redis, if the pool has nothing left, no waitlist
-    /// and no lots. It never refuses a person who holds a place or retries an admitted request.
+    /// Refuses entries in bulk, with one Redis round trip, if the pool has nothing left, no
+    /// waitlist and no lots. It never refuses a person who holds a place or retries an admitted
+    /// request.
     ///
-    /// @param backlog entries for which every wave of the pool has opened
+    /// @param backlog the entries for which every wave of the pool has opened
     /// @return the indexes of the refused entries
     public BitSet refuseIfSoldOut(UUID poolId, List<BacklogEntry> backlog) {
         return scripts.refuse(poolId, backlog);
@@ -180,8 +183,8 @@ public class AdmissionService {
         for (int i = 0; i < arrivals.size(); i++) {
             var reply = entered.replies().get(i);
             attempts.add(attempt(reply, arrivals.get(i).person(), refusals));
-            // These arrivals can be repeated at once. They had to wait for the lottery's draw or
-            // for their own entry to be stored, and the write above has advanced both.
+            // These arrivals can be retried at once. They had to wait for the lottery's draw or for
+            // their own entry to be stored, and the write above has advanced both.
             if (reply.text(0).equals(BEHIND)
                     ? !entered.ofDraw().isEmpty()
                     : reply.text(0).equals(UNWRITTEN) && !entries.isEmpty()) {
@@ -195,7 +198,7 @@ public class AdmissionService {
         return attempts;
     }
 
-    /// Repeats the arrivals with new references. An earlier attempt may have become an admission
+    /// Retries the arrivals with new references. An earlier attempt may have become an admission
     /// that PostgreSQL refused. Its row keeps the reference, so a second row with the same
     /// reference could never be stored.
     private List<AdmissionAttempt> repeat(UUID poolId, List<Arrival> arrivals) {
@@ -233,7 +236,7 @@ public class AdmissionService {
                 : new AdmissionAttempt.Again(Duration.ofMillis(reply.number(2)), Wait.OPENING);
     }
 
-    /// Returns the answer for a pool that Redis does not have. Returns empty if the pool exists and
+    /// Returns the result for a pool that Redis does not have. Returns empty if the pool exists and
     /// is not settled, because it will then be in Redis soon.
     private Optional<AdmissionResult> unlessExpected(UUID poolId) {
         var pool = pools.find(poolId);
@@ -245,9 +248,9 @@ public class AdmissionService {
                 : Optional.empty();
     }
 
-    /// Runs the code that stores admissions, including the owner's, and keeps nothing.
+    /// Runs the code that stores admissions, including the owner's, and rolls it back.
     ///
-    /// @param terms of a pool that is not open yet
+    /// @param terms the terms of a pool that is not open yet
     public void dryRun(PoolTerms terms, List<Admission> invented) {
         writer.dryRun(terms, invented);
     }

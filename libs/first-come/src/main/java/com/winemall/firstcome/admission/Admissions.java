@@ -12,9 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
-/// Records that the units of admissions were sold or given back. The pool's owner calls these
-/// methods in the transaction that makes the change. Redis is updated after the commit, exactly
-/// once.
+/// Records that the units of admissions were sold or released. The pool's owner calls these methods
+/// in the transaction that makes the change. Redis is updated after the commit, exactly once.
 public class Admissions {
 
     private final JdbcPools pools;
@@ -29,10 +28,10 @@ public class Admissions {
         this.clock = clock;
     }
 
-    /// Gives the units back to the pool, where the people on the waitlist get them first. Unknown
+    /// Releases the units to the pool, where the people on the waitlist receive them first. Unknown
     /// references and admissions that were released before are ignored.
     ///
-    /// @param code the name under which it is counted, such as `timedOut`
+    /// @param code the statistics code, such as `timedOut`
     public void release(Collection<UUID> references, String code) {
         end(
                 references,
@@ -46,11 +45,11 @@ public class Admissions {
         end(references, List.of(AdmissionState.ADMITTED), AdmissionState.SOLD, code);
     }
 
-    /// Gives a part of the units back to the pool, where the people on the waitlist get them first.
-    /// The admissions keep their receipts, and the part still counts towards each person's limit.
-    /// Unknown references are ignored, and a repeated call changes nothing.
+    /// Releases some of the units to the pool, where the people on the waitlist receive them first.
+    /// The admissions keep their receipts, and the released units still count towards each person's
+    /// limit. Unknown references are ignored, and the method is idempotent.
     ///
-    /// @param kept the units that each admission keeps, by its reference and its item's id
+    /// @param kept the units that each admission keeps, by its reference and its item's ID
     public void reduce(Map<UUID, Map<UUID, Integer>> kept) {
         var poolIds = admissions.poolsOf(kept.keySet());
         if (poolIds.isEmpty()) {

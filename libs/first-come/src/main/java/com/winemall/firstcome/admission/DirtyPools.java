@@ -9,7 +9,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /// Pools that were changed in PostgreSQL and have to be reconciled with Redis at once. If there are
-/// too many, the rest is found at the next regular reconciliation.
+/// too many, the rest is found at the next regular reconciliation. This class is thread-safe.
 public class DirtyPools {
 
     private static final int MAX = 10_000;
@@ -20,7 +20,7 @@ public class DirtyPools {
         pools.offer(poolId);
     }
 
-    /// Waits until there is at least one, or until the timeout.
+    /// Blocks until a pool is dirty or the timeout expires.
     public Set<UUID> take(Duration timeout) throws InterruptedException {
         Set<UUID> taken = new LinkedHashSet<>();
         var first = pools.poll(Math.max(0, timeout.toNanos()), TimeUnit.NANOSECONDS);

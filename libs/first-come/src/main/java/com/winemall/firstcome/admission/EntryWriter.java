@@ -40,11 +40,11 @@ import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
 import org.springframework.transaction.support.TransactionOperations;
 
-/// Stores the entries of many requests in PostgreSQL with one commit.
+/// Persists the entries of many requests in PostgreSQL with a group commit.
 ///
-/// An entry may come twice, from its own instance and from one that took it over, and the entries
-/// of one person may come out of order. So an entry is compared with the stored rows, and an
-/// admission never returns to an earlier state.
+/// Writes are idempotent. An entry may arrive twice, from its own instance and from one that
+/// claimed it, and one person's entries may arrive out of order. Each entry is therefore compared
+/// with the stored rows, and an admission never returns to an earlier state.
 public class EntryWriter implements CommitOwner {
 
     private static final Logger log = LoggerFactory.getLogger(EntryWriter.class);
@@ -103,10 +103,10 @@ public class EntryWriter implements CommitOwner {
         return commits;
     }
 
-    /// Stores the entries with one commit. If that fails for another reason than an outage, each is
-    /// stored alone, so that an entry with an error fails only its own person.
+    /// Stores the entries with one commit. If that fails for a reason other than an outage, each is
+    /// retried individually, so that an entry with an error fails only its own person.
     ///
-    /// @return the reason for each entry or change that was not stored, by its id
+    /// @return the reason for each entry or change that was not stored, by its ID
     public Map<String, String> write(List<StreamEntry> entries) {
         try {
             return entries.isEmpty() ? Map.of() : commits.commit(entries);
@@ -155,7 +155,7 @@ public class EntryWriter implements CommitOwner {
                     .addKeyValue("pool", entry.poolId())
                     .addKeyValue("entry", entry.id())
                     .setCause(e)
-                    .log("entry not stored; will be retried");
+                    .log("failed to persist pool entry; will retry");
             return Map.of(entry.id(), "FAILED");
         }
     }
@@ -174,11 +174,11 @@ public class EntryWriter implements CommitOwner {
         return requests.stream().map(batch::refusalsOf).toList();
     }
 
-    /// Removes the stored entries from their streams in Redis. If this fails, an instance takes
-    /// them over later and finds that they are already stored.
+    /// Removes the stored entries from their streams in Redis. If this fails, an instance claims
+    /// them later and finds that they are already stored.
     ///
-    /// Entries of an earlier epoch are left out. A former primary that still answers would
-    /// otherwise take them for stored, and confirm them to a repeated request.
+    /// Entries of an earlier epoch are omitted. A former primary that still responds would
+    /// otherwise treat them as stored, and confirm them to a retried request.
     private void acknowledge(List<StreamEntry> entries, Map<StreamEntry, String> refusals) {
         entries.stream()
                 .filter(entry -> !STALE.equals(refusals.get(entry)))
@@ -191,7 +191,7 @@ public class EntryWriter implements CommitOwner {
                                 .addKeyValue("pool", poolId)
                                 .addKeyValue("entries", ofPool.size())
                                 .setCause(e)
-                                .log("stored entries not acknowledged in Redis; will be retried");
+                                .log("failed to acknowledge Redis stream entries; will retry");
                     }
                 });
     }
@@ -211,7 +211,7 @@ public class EntryWriter implements CommitOwner {
         private final Map<Ticket, StreamEntry.Changed> admitted = new HashMap<>();
         private final List<StreamEntry.OfLot> changedLots = new ArrayList<>();
 
-        /// The id would not do as a key, because it is unique only within one pool and epoch.
+        /// The ID would not do as a key, because it is unique only within one pool and epoch.
         private final Map<StreamEntry, String> refusals = new HashMap<>();
 
         Batch(List<StreamEntry> entries) {
@@ -240,8 +240,8 @@ public class EntryWriter implements CommitOwner {
         void decide(StreamEntry entry) {
             var pool = poolRows.get(entry.poolId());
             if (pool == null || entry.epoch() != pool.epoch()) {
-                // The pool was rebuilt in Redis after this entry was decided, and the rebuilt pool
-                // does not include it.
+                // The epoch is a fencing token: the pool was rebuilt in Redis after this entry was
+                // decided, and the rebuilt pool does not include it.
                 refusals.put(entry, STALE);
                 return;
             }
@@ -272,7 +272,8 @@ public class EntryWriter implements CommitOwner {
             return units > pool.free(admission.item()) ? Optional.of(SOLD_OUT) : Optional.empty();
         }
 
-        /// @param refusal does not apply to an admission that is stored already
+        /// @param refusal the rejection reason, if any; ignored for an admission that is already
+        ///   stored
         private void admit(StreamEntry.Changed entry, @Nullable String refusal) {
             var admission = entry.admission();
             var ticket = Ticket.of(admission);
@@ -363,8 +364,8 @@ public class EntryWriter implements CommitOwner {
             notifyOwner(
                     inState(AdmissionState.LEFT, row -> UNSERVED.equals(row.code())),
                     owner::unserved);
-            // The pool has shrunk while Redis served these people. They wait for no answer, so they
-            // have to be told.
+            // The pool has shrunk while Redis served these people. They have no pending request, so
+            // they must be notified.
             notifyOwner(
                     inState(
                             AdmissionState.REFUSED,

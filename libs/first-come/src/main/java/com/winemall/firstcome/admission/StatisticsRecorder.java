@@ -23,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
 
-/// Counts what happens to arrivals, for each second. The scripts count in Redis; the counters are
-/// moved to PostgreSQL after a few seconds. After 90 days, a settled pool keeps only their totals.
+/// Counts arrival outcomes per second. The scripts count in Redis; the counters are moved to
+/// PostgreSQL after a few seconds. After 90 days, a settled pool keeps only their totals.
 public class StatisticsRecorder implements RetentionPolicyProvider {
 
     private static final Logger log = LoggerFactory.getLogger(StatisticsRecorder.class);
@@ -51,13 +51,15 @@ public class StatisticsRecorder implements RetentionPolicyProvider {
         this.pools = pools;
     }
 
-    /// Returns the pool's statistics. If Redis does not answer, the last few seconds are missing.
+    /// Returns the pool's statistics. If Redis does not respond, the last few seconds are missing.
     public PoolStatistics of(UUID poolId) {
         List<CountPerSecond> counts = new ArrayList<>(pools.counts(poolId));
         try {
             counts.addAll(scripts.counts(poolId).counts());
         } catch (DataAccessException e) {
-            log.atDebug().setCause(e).log("counters not read from Redis; using PostgreSQL");
+            log.atDebug()
+                    .setCause(e)
+                    .log("failed to read counters from Redis; falling back to PostgreSQL");
         }
         Map<Instant, Map<String, Long>> seconds = new TreeMap<>();
         for (var count : counts) {

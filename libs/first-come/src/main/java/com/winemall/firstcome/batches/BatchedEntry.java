@@ -4,15 +4,15 @@ import com.winemall.starter.secret.Secret;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// An entry to a pool that has waited at the gateway, whether it came as a request or on the
-/// connection of an open page. Except for its time, all its values are as the client sent them, and
-/// have yet to be checked.
+/// A pool entry that was queued at the gateway, received as an HTTP request or over a page's live
+/// connection. Except for its time, all its values are as the client sent them, and must be
+/// validated.
 ///
 /// @param token the customer's access token
-/// @param body as JSON; absent or empty if the request has none
+/// @param body the request body as JSON; absent or empty if the request has none
 /// @param key the header `Idempotency-Key`
 /// @param ticket the header `Queue-Ticket`
-/// @param arrivedAt by the clock of the gateway; absent for now
+/// @param arrivedAt the arrival time by the gateway's clock; absent for the current time
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record BatchedEntry(
         String poolId,

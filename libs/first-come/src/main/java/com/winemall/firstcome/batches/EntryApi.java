@@ -15,33 +15,33 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.springframework.http.ResponseEntity;
 
-/// The rules and the answers of one service for entries to its pools. [EntryBatches] applies them
-/// to the entries of a crowd.
+/// A service's validation rules and responses for pool entries, which [EntryBatches] applies to
+/// each batch. Implementations must be thread-safe.
 ///
 /// @param <C> the service's command for an entry that has passed its checks
 public interface EntryApi<C> {
 
-    /// How long [#answerAlone] repeats an entry that waits for its turn.
+    /// How long [#answerAlone] retries an entry that waits for its turn.
     Duration PATIENCE = Duration.ofSeconds(3);
 
-    /// The path of the request that enters this pool. Problem documents name it.
+    /// The path of the request that enters this pool. It appears in problem details.
     String path(String poolId);
 
-    /// Checks one entry. It is called for many entries in parallel.
+    /// Validates one entry. Called concurrently for many entries.
     ///
     /// @throws ProblemException if the entry is refused
     C check(UUID poolId, Caller caller, BatchedEntry entry);
 
     /// Whether the order of arrival matters for this entry. The gateway sends the other entries in
-    /// batches of their own, so that they hold up no crowd.
+    /// separate batches, to avoid head-of-line blocking.
     default boolean isFirstCome(C command) {
         return true;
     }
 
-    /// Decides about the checked entries of one pool, in their order. When it returns, no later
-    /// entry can overtake them.
+    /// Decides the validated entries of one pool, in order. When it returns, no later entry can
+    /// overtake them.
     ///
-    /// @return one decision for each command; it is incomplete while its commit is under way
+    /// @return one decision for each command; it is incomplete while its commit is in progress
     List<CompletableFuture<Decision>> decide(UUID poolId, List<C> commands);
 
     /// Whether this entry's pool will refuse every new customer once it is sold out. The gateway
@@ -58,7 +58,7 @@ public interface EntryApi<C> {
         return new BitSet();
     }
 
-    /// Decides an entry that did not come through a gateway as a batch of one, and repeats it as a
+    /// Decides an entry that did not come through a gateway as a batch of one, and retries it as a
     /// gateway would.
     ///
     /// @throws ProblemException if the entry is refused, or cannot be decided now
@@ -80,14 +80,14 @@ public interface EntryApi<C> {
         throw new ProblemException(CommonProblem.SERVICE_UNAVAILABLE, "Try again in a moment");
     }
 
-    /// What becomes of one entry.
+    /// The outcome of one entry.
     sealed interface Decision {
 
-        /// @param response is called for many entries in parallel, because it may sign a receipt.
-        ///   It throws a `ProblemException` for a refusal.
+        /// @param response the response supplier, which is called for many entries in parallel,
+        ///   because it may sign a receipt. It throws a `ProblemException` for a refusal.
         record Answer(Supplier<ResponseEntity<?>> response) implements Decision {}
 
-        /// The gateway sends the entry again after this time.
+        /// The gateway retries the entry after this delay.
         record Again(Duration after, AdmissionAttempt.Wait waitsFor) implements Decision {}
 
         /// The entry is refused.

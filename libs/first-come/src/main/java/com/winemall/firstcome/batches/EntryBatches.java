@@ -40,15 +40,15 @@ import org.springframework.security.oauth2.jwt.JwtDecoder;
 import org.springframework.security.oauth2.jwt.JwtException;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Answers the entries that have waited at the gateway, in the order of their arrival (ADR 51).
-/// Each entry has its customer's token, and gets the response that it would get as a single
-/// request. An entry that causes an exception fails alone.
+/// Processes the entries queued at the gateway, in arrival order (ADR 51). Each entry has its
+/// customer's token, and gets the response that it would get as a single request. An exception
+/// fails only the entry that caused it.
 public class EntryBatches {
 
     private static final Logger log = LoggerFactory.getLogger(EntryBatches.class);
 
-    /// The [rush][RushDetector] lasts this long after the last batch of a crowd, which is enough
-    /// for the sagas of the winners to end.
+    /// The [rush][RushDetector] lasts this long after the last batch of a traffic spike, which is
+    /// enough for the winners' sagas to complete.
     private static final Duration WINNERS_SAGAS = Duration.ofSeconds(5);
 
     private final Watermarks watermarks;
@@ -114,7 +114,7 @@ public class EntryBatches {
 
         private final EntryApi<C> api;
 
-        /// Most of a crowd gets the same refusal, which is encoded once.
+        /// Most entries in a flash sale get the same refusal, which is encoded once.
         private final Map<Refusal, Reply> refusals = new ConcurrentHashMap<>();
 
         /// All entries of a commit fail with the same exception, which is logged once.
@@ -167,7 +167,7 @@ public class EntryBatches {
                 slots.forEach(slot -> slot.decision = decisions.next());
             } catch (RuntimeException e) {
                 if (slots.size() > 1 && !EntryWriter.isOutage(e)) {
-                    // Each entry is decided again alone, so that only the faulty one fails. A
+                    // Each entry is retried individually, so that only the faulty one fails. A
                     // person who was admitted before the exception now gets that admission.
                     slots.forEach(slot -> decide(poolId, List.of(slot)));
                 } else {
@@ -208,7 +208,7 @@ public class EntryBatches {
                 log.atWarn()
                         .addKeyValue("pool", poolId)
                         .addKeyValue("reason", e.toString())
-                        .log("backlog not refused; its entries stay queued");
+                        .log("bulk rejection of backlog failed; its entries stay queued");
                 return new BitSet();
             }
         }
@@ -262,7 +262,7 @@ public class EntryBatches {
         return completedFuture(new Decision.Refusal(problem));
     }
 
-    /// The body of a repeated idempotent request is the stored JSON string, which must not be
+    /// The body of a replayed idempotent response is the stored JSON string, which must not be
     /// encoded again.
     private Reply encoded(ResponseEntity<?> response) {
         var body =
@@ -326,17 +326,18 @@ public class EntryBatches {
             Map<String, Object> members,
             Map<String, String> headers) {}
 
-    /// What the gateway sends.
+    /// The gateway's batch request.
     ///
-    /// @param entries empty if the gateway only reports its watermark
-    /// @param watermark absent if no first-come entries wait behind this batch
-    /// @param backlog entries that are queued behind this batch; absent before version 1.2
+    /// @param entries the entries; empty if the gateway only reports its watermark
+    /// @param watermark the gateway's watermark; absent if no first-come entries wait behind this
+    ///   batch
+    /// @param backlog the entries that are queued behind this batch; absent before version 1.2
     public record Batch(
             List<BatchedEntry> entries,
             Watermarks.@Nullable Watermark watermark,
             @Nullable List<BacklogEntry> backlog) {}
 
-    /// @param replies one for each entry; in a second line, one for each that was [Reply#PENDING]
+    /// @param replies one reply per entry; in a second line, one for each that was [Reply#PENDING]
     /// @param refusedBacklog the indexes of the backlog entries that get the reply of their
     ///   `sameAs` entry, as [BitSet#toByteArray]; absent if the gateway need not list its next
     ///   backlog
@@ -345,19 +346,20 @@ public class EntryBatches {
 
     /// Has either a response or the other two fields.
     ///
-    /// @param againAfter milliseconds after which the gateway sends the entry in another batch
-    /// @param waitsFor of an entry that is sent again; see [AdmissionAttempt.Again]
+    /// @param againAfter the delay in milliseconds before the gateway retries the entry in another
+    ///   batch
+    /// @param waitsFor the reason for the retry; see [AdmissionAttempt.Again]
     public record Reply(
             @Nullable Response response,
             @Nullable Long againAfter,
             AdmissionAttempt.@Nullable Wait waitsFor) {
 
-        /// Stands for the reply of an entry whose commit is under way.
+        /// A placeholder for the reply of an entry whose commit is in progress.
         static final Reply PENDING = new Reply(null, null, null);
     }
 
     /// The response for the customer.
     ///
-    /// @param body as JSON
+    /// @param body the response body as JSON
     public record Response(int status, Map<String, String> headers, String body) {}
 }

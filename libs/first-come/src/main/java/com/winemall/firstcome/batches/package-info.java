@@ -1,4 +1,4 @@
-/// Answers the batches of entries that the gateways send (ADR 51).
+/// Processes the batches of entries that the gateways send (ADR 51).
 @NullMarked
 package com.winemall.firstcome.batches;
 

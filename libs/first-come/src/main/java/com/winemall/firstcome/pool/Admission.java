@@ -11,18 +11,19 @@ import org.jspecify.annotations.Nullable;
 /// One person's place for one item of a pool, waiting or admitted. A person who is admitted to
 /// several items at once has one for each, all with the same reference and number.
 ///
-/// @param item its position in the pool
-/// @param ticket the order of arrival
-/// @param reference the id of what the admission becomes, such as an order
-/// @param request identifies a repeated request
-/// @param quantity the units that the person waits for or was admitted to, also if some of them
+/// @param item the item's position in the pool
+/// @param ticket the arrival sequence number
+/// @param reference the ID of what the admission becomes, such as an order
+/// @param request the idempotency key
+/// @param quantity the units that the person waits for or was admitted to, even if some of them
 ///   were given back later
 /// @param upTo the units that a person who accepts fewer has asked for; 0 if the person takes all
 ///   or none
 /// @param number the position among the pool's admissions, from 1; null while the person waits
 /// @param arrivedAt when the request reached the gateway, but never earlier than the previous
 ///   arrival that Redis decided
-/// @param admittedAt equal to `arrivedAt` unless the person waited on the waitlist
+/// @param admittedAt the admission time, equal to `arrivedAt` unless the person waited on the
+///   waitlist
 public record Admission(
         UUID poolId,
         int item,

@@ -8,7 +8,7 @@ public sealed interface AdmissionAttempt {
 
     record Decided(AdmissionResult result) implements AdmissionAttempt {}
 
-    /// The arrival has to be repeated after this time.
+    /// The arrival has to be retried after this time.
     record Again(Duration after, Wait waitsFor) implements AdmissionAttempt {}
 
     enum Wait {

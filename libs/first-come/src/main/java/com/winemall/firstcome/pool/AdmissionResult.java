@@ -5,15 +5,15 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 
-/// The answer to a request for units. Sales respond differently to nearly every case. Coupon
+/// The result of a request for units. Sales respond differently to nearly every case. Coupon
 /// campaigns have no waiting room and no quantity, so some of the cases cannot occur for them.
 public sealed interface AdmissionResult {
 
     /// The person has the units.
     ///
-    /// @param lines one for each item that the person got
-    /// @param positions on the waitlists of other items, by the item
-    /// @param again whether the request was repeated
+    /// @param lines one admission per item that the person got
+    /// @param positions the waitlist positions for other items, by item
+    /// @param again whether the request was retried
     record Admitted(List<Admission> lines, Map<Integer, Long> positions, boolean again)
             implements AdmissionResult, AdmissionStatus {
 
@@ -29,7 +29,7 @@ public sealed interface AdmissionResult {
 
     /// The person is on the waitlist of at least one item.
     ///
-    /// @param positions from 1, by the item
+    /// @param positions the 1-based waitlist positions, by item
     record Waiting(Map<Integer, Long> positions, boolean again)
             implements AdmissionResult, AdmissionStatus {
 
@@ -39,11 +39,12 @@ public sealed interface AdmissionResult {
         }
     }
 
-    /// More people arrive than the pool's rate allows. The person has to come back.
+    /// The arrival rate exceeds the pool's limit, so the person is in the virtual waiting room and
+    /// must retry.
     ///
-    /// @param position in the waiting room, from 1
-    /// @param ticket to come back with
-    /// @param retryAfter in whole seconds
+    /// @param position the 1-based position in the waiting room
+    /// @param ticket the ticket to send with the retry
+    /// @param retryAfter the retry delay, in whole seconds
     record InWaitingRoom(long position, String ticket, Duration retryAfter)
             implements AdmissionResult, AdmissionStatus {}
 
@@ -51,7 +52,7 @@ public sealed interface AdmissionResult {
     /// the result after the draw.
     record InLottery(Lot lot) implements AdmissionResult, AdmissionStatus {}
 
-    /// The person already has as many units as one may have.
+    /// The person has reached the purchase limit.
     record AlreadyIn(Admission admission) implements AdmissionResult {}
 
     record SoldOut() implements AdmissionResult {}
@@ -62,19 +63,20 @@ public sealed interface AdmissionResult {
 
     record Closed() implements AdmissionResult {}
 
-    /// The request is for more units than one person may have.
+    /// The request exceeds the per-person purchase limit.
     record TooMany(int perPerson) implements AdmissionResult {}
 
-    /// @param minimum that of the [Arrival], or less if the person cannot get as much
+    /// @param minimum the minimum of the [Arrival], or less if the person cannot get that much
     record BelowMinimum(int minimum) implements AdmissionResult {}
 
-    /// An earlier request with the same key was for another quantity.
+    /// The idempotency key was already used for a different quantity.
     record KeyReused() implements AdmissionResult {}
 
     /// The waiting room has not issued this ticket.
     record UnknownTicket() implements AdmissionResult {}
 
-    /// The result is not known yet: Redis is being rebuilt, or a write is in progress. Try again.
+    /// The result is not known yet: Redis is being rebuilt, or a write is in progress. The caller
+    /// should retry.
     record NotReady() implements AdmissionResult, AdmissionStatus {}
 
     /// PostgreSQL or the pool's owner refused the admission. The units are free again.

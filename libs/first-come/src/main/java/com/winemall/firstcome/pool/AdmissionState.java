@@ -6,7 +6,7 @@ public enum AdmissionState {
     SOLD,
     /// Left the waitlist without units.
     LEFT,
-    /// The units were given back.
+    /// The units were released.
     RELEASED,
     /// Admitted by Redis, refused by PostgreSQL or the pool's owner.
     REFUSED

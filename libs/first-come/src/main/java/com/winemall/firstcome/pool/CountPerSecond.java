@@ -2,10 +2,10 @@ package com.winemall.firstcome.pool;
 
 import java.time.Instant;
 
-/// How often something was counted in one second.
+/// A counter's value for one second.
 public record CountPerSecond(Instant at, String code, long count) {
 
-    /// @param name `second:code`, the field in Redis
+    /// @param name the Redis field name, `second:code`
     public static CountPerSecond of(String name, long count) {
         int colon = name.indexOf(':');
         return new CountPerSecond(

@@ -2,12 +2,13 @@ package com.winemall.firstcome.pool;
 
 import java.time.Duration;
 
-/// Times and sizes of the work between Redis and PostgreSQL. Tests use other ones.
+/// Timeouts and batch sizes for synchronising Redis and PostgreSQL. Tests use different values.
 ///
 /// @param batchMax the maximum number of requests whose entries share a commit
-/// @param timeout for a request that depends on a write in progress or on a rebuild of Redis
-/// @param reconcileInterval between two comparisons of a pool in Redis and in PostgreSQL
-/// @param takeoverDelay after which an instance stores the entries that another one has not stored
+/// @param timeout the timeout for a request that depends on a write in progress or on a rebuild of
+///   Redis
+/// @param reconcileInterval the interval between reconciliations of a pool
+/// @param takeoverDelay the delay before an instance claims entries that another has not stored
 public record FirstComeLimits(
         int batchMax, Duration timeout, Duration reconcileInterval, Duration takeoverDelay) {
 

@@ -4,6 +4,6 @@ import com.winemall.starter.secret.Secret;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 
-/// @param receiptKey signs the `AdmissionReceipts`: a private JWK on P-256
+/// @param receiptKey the private P-256 JWK that signs `AdmissionReceipts`
 @ConfigurationProperties("winemall.first-come")
 public record FirstComeSettings(@Nullable Secret receiptKey) {}

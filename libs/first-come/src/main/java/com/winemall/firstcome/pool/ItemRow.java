@@ -4,9 +4,9 @@ import java.util.UUID;
 
 /// A row of `pool_item`: one kind of units in a pool, such as one wine of a release.
 ///
-/// @param position in the pool, from 0
-/// @param taken units that are admitted or sold
-/// @param state that of the pool, unless the item was closed before it
+/// @param position the 0-based position in the pool
+/// @param taken the units that are admitted or sold
+/// @param state the pool's state, unless the item was closed earlier
 public record ItemRow(
         UUID itemId, int position, long quantity, long taken, int perPerson, PoolState state) {
 

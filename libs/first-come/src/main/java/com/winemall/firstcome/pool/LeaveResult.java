@@ -4,6 +4,6 @@ public enum LeaveResult {
     LEFT,
     /// The person never was on the waitlist, has left it before, or is admitted.
     NOT_WAITING,
-    /// The pool is being rebuilt. Try again.
+    /// The pool is being rebuilt. The caller should retry.
     NOT_READY
 }

@@ -7,13 +7,13 @@ import java.util.TreeMap;
 import java.util.UUID;
 import tools.jackson.databind.json.JsonMapper;
 
-/// A person's part in the [Lottery] of one opening.
+/// A person's entry in the [Lottery] of one opening.
 ///
-/// @param drawAt the opening
-/// @param hash the lot with the lower hash is drawn first. It must not be shown before the pool has
-///   closed.
-/// @param units that the person has asked for, by the item
-/// @param reference of the [Admission] that the lot may become
+/// @param drawAt the opening time
+/// @param hash the draw rank; the lot with the lower hash is drawn first. It must not be shown
+///   before the pool has closed.
+/// @param units the requested units, by item
+/// @param reference the reference of the [Admission] that the lot may become
 /// @param arrival the request that the draw decides, as `enter.lua` has encoded it
 public record Lot(
         UUID poolId,
@@ -54,7 +54,7 @@ public record Lot(
                 arrival);
     }
 
-    /// Leaves the hash out.
+    /// Redacts the hash.
     @Override
     public String toString() {
         return "Lot[" + reference + ", " + state + "]";

@@ -5,12 +5,12 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.UUID;
 
-/// Orders the people who enter a pool shortly before its opening. The hash of the secret is
-/// published from the start, so that the shop cannot change the secret later. The secret itself is
-/// published only at the end, with the `AdmissionLog`, so that customers cannot compute their lots
-/// beforehand and choose the account with the best one.
+/// Orders the people who enter a pool shortly before its opening, using a commit-reveal scheme. The
+/// hash of the secret is published from the start, so that the shop cannot change the secret later.
+/// The secret itself is published only at the end, with the `AdmissionLog`, so that customers
+/// cannot compute their lots beforehand and choose the account with the best one.
 ///
-/// @param secret 64 hexadecimal digits
+/// @param secret the secret, as 64 hexadecimal digits
 public record Lottery(String secret) {
 
     /// No clock is exact, so every opening has a lottery of at least this length.
@@ -34,7 +34,7 @@ public record Lottery(String secret) {
         return HexFormat.of().formatHex(Sha256.of(text));
     }
 
-    /// Leaves the secret out.
+    /// Redacts the secret.
     @Override
     public String toString() {
         return "Lottery[" + hash() + "]";

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
-/// The service whose units a pool gives out. Except for [#moved], each method is called once for
-/// each change, in the transaction that stores the change.
+/// The callbacks of the service whose units a pool allocates. Except for [#moved], each method is
+/// called once for each change, in the transaction that stores the change.
 public interface PoolOwner {
 
     /// Creates what the admissions stand for, such as orders or coupons. Admissions with the same
@@ -15,14 +15,14 @@ public interface PoolOwner {
     /// @return the refused admissions, with the reason; their units are given back
     Map<Admission, String> admitted(List<Admission> admissions);
 
-    /// These people have joined the waitlist.
+    /// Called when people have joined the waitlist.
     void joined(List<WaitlistPosition> people);
 
-    /// These people have left the waitlist.
+    /// Called when people have left the waitlist.
     void left(List<Admission> admissions);
 
-    /// These people have left the waitlist without units: the pool closed, or they wanted more
-    /// units than can still become free.
+    /// Called when people have left the waitlist without units: the pool closed, or they wanted
+    /// more units than can still become free.
     void unserved(List<Admission> admissions);
 
     /// Returns whether a person whose confirmed admission the database has lost is admitted again,
@@ -38,7 +38,7 @@ public interface PoolOwner {
         unserved(admissions);
     }
 
-    /// The waitlist has moved. Not part of a transaction, and not repeated if it fails.
+    /// Called when the waitlist has moved. Not part of a transaction, and not retried if it fails.
     ///
     /// @param head the first people on each waitlist, in order
     /// @param at when they had these positions; they may have been admitted since
@@ -49,8 +49,8 @@ public interface PoolOwner {
     /// two locks are then always taken in the same order, which avoids deadlocks.
     default void settling(UUID poolId) {}
 
-    /// An item is closed, alone or with its pool, and all its admissions are stored.
+    /// Called when an item is closed, alone or with its pool, and all its admissions are stored.
     ///
-    /// @param withdrawn units that were not given out
+    /// @param withdrawn the units that were not allocated
     void settled(UUID itemId, long withdrawn);
 }

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A row of `pool`.
 ///
-/// @param items in the order of their positions
+/// @param items the items, ordered by position
 public record PoolRow(
         UUID poolId,
         List<ItemRow> items,

@@ -5,13 +5,17 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
-/// What happened to the arrivals at a pool.
+/// The request statistics of a release or coupon campaign.
 ///
-/// @param totals by code: `requests`, `admitted`, `soldOut`, `duplicates`, `waiting`, `queued`, and
-///   codes of the pool's owner
-/// @param series the seconds with at least one count, in order
+/// @param totals the counts by code: `requests`, `admitted`, `soldOut`, `duplicates`, `waiting`,
+///   `queued`, and codes specific to releases or campaigns
+/// @param series the per-second counts in chronological order, omitting seconds without activity
 public record PoolStatistics(Map<String, Long> totals, List<Second> series) {
 
+    /// The request counts for one second.
+    ///
+    /// @param at the start of the second
+    /// @param counts the counts by code, as in `totals`
     @Schema(name = "PoolSecond")
     public record Second(Instant at, Map<String, Long> counts) {}
 }

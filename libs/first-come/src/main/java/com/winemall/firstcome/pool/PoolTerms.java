@@ -6,14 +6,14 @@ import org.jspecify.annotations.Nullable;
 
 /// The terms of a pool, and of one of its items.
 ///
-/// @param poolId the id of the sale or the coupon campaign that gives out the units
-/// @param item its position in the pool, from 0
+/// @param poolId the ID of the sale or the coupon campaign that gives out the units
+/// @param item the item's 0-based position in the pool
 /// @param perPerson how many units of the item one person may have
 /// @param hasWaitlist whether people may wait for units that are given back
-/// @param rate how many arrivals are let in each second; further ones get a ticket of the waiting
-///   room. With 0 there is no waiting room.
-/// @param opensAt by the clock of Redis
-/// @param closesAt by the clock of Redis; null if only `Pools.close` closes the pool
+/// @param rate the rate limit in arrivals per second, above which arrivals get a waiting room
+///   ticket; 0 disables the waiting room
+/// @param opensAt the opening time by the Redis clock
+/// @param closesAt the closing time by the Redis clock; null if only `Pools.close` closes the pool
 public record PoolTerms(
         UUID poolId,
         UUID itemId,
@@ -25,7 +25,7 @@ public record PoolTerms(
         Instant opensAt,
         @Nullable Instant closesAt) {
 
-    /// A pool with one item, which has the pool's id.
+    /// A pool with one item, which has the pool's ID.
     public PoolTerms(
             UUID poolId,
             long quantity,

@@ -5,9 +5,9 @@ import org.jspecify.annotations.Nullable;
 
 /// The counts of one item of a pool.
 ///
-/// @param held units that are admitted and neither sold nor given back
-/// @param withdrawn units that were left when the pool closed, or were given back later
-/// @param waiting people on the waitlist
+/// @param held the units that are admitted and neither sold nor given back
+/// @param withdrawn the units that were left when the pool closed, or were given back later
+/// @param waiting the number of people on the waitlist
 public record PoolView(
         UUID poolId,
         PoolState state,

@@ -3,15 +3,15 @@ package com.winemall.firstcome.pool;
 import java.util.List;
 import java.util.UUID;
 
-/// An entry of a pool's stream: a decision of Redis that PostgreSQL has to store.
+/// An entry in a pool's Redis stream: a decision that must be persisted in PostgreSQL.
 public sealed interface StreamEntry {
 
     UUID poolId();
 
-    /// The id in the stream.
+    /// The ID in the stream.
     String id();
 
-    /// The pool's epoch when it was decided.
+    /// The pool's epoch at the time of the decision, used as a fencing token.
     int epoch();
 
     /// Returns its changes of admissions.
@@ -21,11 +21,12 @@ public sealed interface StreamEntry {
 
     /// One decision about several items of one person.
     ///
-    /// @param changes their ids are not in the stream, and only name their refusals
+    /// @param changes the changes, whose IDs are not in the stream and only identify their
+    ///   rejections
     record Together(UUID poolId, String id, int epoch, List<Changed> changes)
             implements StreamEntry {}
 
-    /// @param position on the waitlist, if the person joined it
+    /// @param position the position on the waitlist, if the person joined it
     /// @param unserved whether the person left because the units will not suffice
     record Changed(
             UUID poolId,
@@ -50,7 +51,7 @@ public sealed interface StreamEntry {
 
     /// A lot was taken, drawn or given up.
     ///
-    /// @param version orders the changes of lots within an epoch
+    /// @param version the sequence number that orders the changes of lots within an epoch
     record OfLot(String id, int epoch, long version, Lot lot) implements StreamEntry {
 
         @Override

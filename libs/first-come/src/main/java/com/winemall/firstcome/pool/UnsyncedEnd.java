@@ -5,9 +5,9 @@ import java.util.UUID;
 /// An admission that has ended or given units back in PostgreSQL, and not yet in Redis.
 ///
 /// @param givenBack all units that it has given back so far
-/// @param state ADMITTED, SOLD, RELEASED or REFUSED
+/// @param state the admission state: ADMITTED, SOLD, RELEASED or REFUSED
 /// @param code the name under which the statistics count the end; empty if they do not count it
-/// @param epoch of the pool when it ended
+/// @param epoch the pool's epoch when the admission ended
 public record UnsyncedEnd(
         UUID poolId,
         int item,

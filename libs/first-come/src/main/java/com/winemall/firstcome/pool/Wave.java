@@ -5,8 +5,8 @@ import java.util.List;
 
 /// The terms for one person in a pool that opens in waves, such as a release with tiers.
 ///
-/// @param perPerson units, at most the pool's own limit
-/// @param opensAt for this person, by the clock of Redis
+/// @param perPerson the purchase limit in units, at most the pool's own limit
+/// @param opensAt the opening time for this person, by the Redis clock
 /// @param kept the units that are kept back for later waves, in the order of their openings
 public record Wave(int perPerson, Instant opensAt, List<Kept> kept) {
 

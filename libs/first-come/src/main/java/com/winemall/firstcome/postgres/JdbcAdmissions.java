@@ -214,7 +214,7 @@ public class JdbcAdmissions {
 
     /// Returns the person's latest admission that is waiting, admitted or sold.
     ///
-    /// @param item null for any
+    /// @param item the item position; null for any
     public Optional<AdmissionRow> ofPerson(UUID poolId, UUID person, @Nullable Integer item) {
         return jdbc.sql(
                         COLUMNS
@@ -231,7 +231,7 @@ public class JdbcAdmissions {
                 .optional();
     }
 
-    /// Returns the admissions with a number above `after` in its order, sold and released ones too.
+    /// Returns the admissions numbered above `after`, in order, including sold and released ones.
     /// It exceeds the limit to return all lines of the last number.
     public List<Admission> admitted(UUID poolId, long after, int limit) {
         return jdbc.sql(
@@ -421,7 +421,7 @@ public class JdbcAdmissions {
                 row.getInt("untold_epoch"));
     }
 
-    /// @param unsynced released units that Redis still counts as held or sold
+    /// @param unsynced the released units that Redis still counts as held or sold
     public record Sums(long held, long sold, long waiting, long unsynced) {
 
         public static final Sums NONE = new Sums(0, 0, 0, 0);

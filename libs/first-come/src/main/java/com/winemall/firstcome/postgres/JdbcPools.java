@@ -83,8 +83,8 @@ public class JdbcPools {
         return ofItems(List.of(itemId)).stream().findAny();
     }
 
-    /// Locks pools in the order of their ids. They are read by a second statement, because one that
-    /// has waited for a lock would see the items as they were before.
+    /// Locks pools in ID order to avoid deadlocks. They are read by a second statement, because one
+    /// that has waited for a lock would see the items as they were before.
     public Map<UUID, PoolRow> lock(Collection<UUID> poolIds) {
         var locked =
                 jdbc.sql(
@@ -155,7 +155,8 @@ public class JdbcPools {
                 == 1;
     }
 
-    /// Closes the pool if its time is over. The time may have changed since the pool was read.
+    /// Closes the pool if its closing time has passed. The time may have changed since the pool was
+    /// read.
     public void closeIfOver(UUID poolId, Instant now) {
         jdbc.sql(
                         """
@@ -175,7 +176,7 @@ public class JdbcPools {
                 .update();
     }
 
-    /// @param units added, or negative if taken away
+    /// @param units the number of units added; negative if removed
     public void resize(UUID itemId, long units) {
         jdbc.sql(
                         """
@@ -188,7 +189,7 @@ public class JdbcPools {
                 .update();
     }
 
-    /// @param units newly admitted, or negative if given back
+    /// @param units the number of units newly admitted; negative if released
     public void take(ItemKey item, long units) {
         jdbc.sql(
                         """
@@ -263,7 +264,7 @@ public class JdbcPools {
                 .update();
     }
 
-    /// Deletes old counters of settled pools, and adds them to the totals of their pools.
+    /// Rolls up old counters of settled pools into their totals, and deletes them.
     ///
     /// @return how many were deleted
     public int sumUpCounts(Instant before, int max) {

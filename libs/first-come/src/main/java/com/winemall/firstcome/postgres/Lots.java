@@ -92,7 +92,7 @@ public class Lots {
 
     /// Returns the next lots in the order of their draws.
     ///
-    /// @param after null for the first ones
+    /// @param after the pagination cursor; null for the first page
     public List<Lot> inOrder(UUID poolId, @Nullable Lot after) {
         return next(poolId, after, "true");
     }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.security.crypto.keygen.KeyGenerators;
 
-/// The table `lottery`. Its rows never change, so each instance reads them once.
+/// The table `lottery`. Its rows are immutable, so each instance caches them.
 public class Lotteries {
 
     private static final int SECRET_BYTES = 32;
@@ -24,7 +24,7 @@ public class Lotteries {
         this.jdbc = jdbc;
     }
 
-    /// Makes the secret of a pool. Call it in the transaction that gives the pool its id.
+    /// Generates the secret of a pool. Call it in the transaction that gives the pool its ID.
     public Lottery create(UUID poolId) {
         var secret =
                 HexFormat.of().formatHex(KeyGenerators.secureRandom(SECRET_BYTES).generateKey());

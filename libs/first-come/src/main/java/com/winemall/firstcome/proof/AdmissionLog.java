@@ -18,11 +18,12 @@ import java.util.Objects;
 import java.util.UUID;
 import tools.jackson.databind.json.JsonMapper;
 
-/// The admissions or the lots of a pool in order, as lines of JSON. Each line contains the SHA-256
-/// hash of the line before it, so a change to one line changes all that follow.
+/// A tamper-evident hash chain of a pool's admissions or lots, in JSON Lines format. Each line
+/// contains the SHA-256 hash of the line before it, so a change to one line changes all that
+/// follow.
 ///
-/// A person appears under a pseudonym: the hash of the pool's id and the person's id. Other
-/// customers do not know that id, so they cannot compute it.
+/// A person appears under a pseudonym: the hash of the pool's ID and the person's ID. Other
+/// customers do not know that ID, so they cannot compute it.
 public class AdmissionLog {
 
     private static final int CHUNK = 1_000;

@@ -75,7 +75,7 @@ public class AdmissionReceipts {
         return new InvalidSetting(PROPERTY, "is not a private key", ACTION);
     }
 
-    /// @param lines all that were admitted under one number
+    /// @param lines all admissions that share one number
     public String receipt(List<Admission> lines) {
         var admission = lines.getFirst();
         var claims =
@@ -104,7 +104,7 @@ public class AdmissionReceipts {
 
     /// Returns the receipt of a lot in a ballot, which is drawn without a pool.
     ///
-    /// @param units for each item
+    /// @param units the requested units for each item
     public String ballotReceipt(
             UUID ballot, UUID person, Instant drawAt, List<Integer> units, boolean acceptsFewer) {
         return lots.sign(
@@ -121,7 +121,7 @@ public class AdmissionReceipts {
 
     /// Returns the shop's signed statement that a ballot has this list, and no other.
     ///
-    /// @param listHash of the list's last line, which depends on all lots and on the terms
+    /// @param listHash the hash of the list's last line, which depends on all lots and on the terms
     public String listReceipt(UUID ballot, String listHash) {
         return lists.sign(
                 new JWTClaimsSet.Builder()

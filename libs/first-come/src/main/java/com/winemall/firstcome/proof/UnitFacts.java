@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /// The fields in which receipts and logs state units: their sum as `units`, and as `items` the
-/// units by position, up to the last item that has any. `items` is left out if that is the first.
+/// units by position, up to the last item that has any. `items` is omitted if that is the first.
 final class UnitFacts {
 
     private UnitFacts() {}

@@ -18,7 +18,7 @@ final class ArrivalArguments {
 
     private ArrivalArguments() {}
 
-    /// @param lots returns the lot of a person
+    /// @param lots a function that returns a person's lot
     static List<Object> of(List<Arrival> arrivals, Function<UUID, String> lots) {
         Map<Terms, Integer> indexes = new LinkedHashMap<>();
         List<String> encoded = new ArrayList<>(arrivals.size());

@@ -49,11 +49,11 @@ import org.springframework.data.redis.core.script.RedisScript;
 
 /// Runs the Lua scripts. Each script is one atomic decision about one pool.
 ///
-/// Every method throws Spring's `DataAccessException` if Redis does not answer. The script may have
-/// run nevertheless; a `ReconcilerWorker` stores the entries that it made.
+/// Every method throws Spring's `DataAccessException` if Redis does not respond. The script may
+/// have run nevertheless; a `ReconcilerWorker` stores the entries that it created.
 public class PoolScripts {
 
-    /// The maximum number of entries, people or ended admissions in one call of Redis or
+    /// The maximum number of entries, people or ended admissions in one round trip to Redis or
     /// PostgreSQL.
     public static final int CHUNK = 500;
 
@@ -80,9 +80,10 @@ public class PoolScripts {
 
     /// Decides any number of arrivals in their order, with one script for each [#CHUNK] of them.
     ///
-    /// @param watermark see [Watermarks#earliest]
-    /// @param lots returns the lot of a person
-    /// @param ticketSeeds returns a secret, from which a script derives its waiting room tickets
+    /// @param watermark the earliest gateway watermark; see [Watermarks#earliest]
+    /// @param lots a function that returns a person's lot
+    /// @param ticketSeeds the supplier of the secret from which a script derives its waiting room
+    ///   tickets
     public Entered enter(
             UUID poolId,
             List<Arrival> arrivals,
@@ -110,7 +111,7 @@ public class PoolScripts {
                 if (replies.isEmpty()) {
                     throw e;
                 }
-                // The winners of the earlier scripts still have to be stored and told.
+                // The winners of the earlier scripts still have to be stored and notified.
                 log.atWarn()
                         .addKeyValue("pool", poolId)
                         .addKeyValue("reason", e.toString())
@@ -163,7 +164,7 @@ public class PoolScripts {
         return run(Script.STATUS, poolId, person, lot);
     }
 
-    /// @param item null for all items, the waiting room and the lottery
+    /// @param item the item position; null for all items, the waiting room and the lottery
     public ScriptReply leave(UUID poolId, UUID person, String lot, @Nullable Integer item) {
         return run(Script.LEAVE, poolId, person, writer, CHUNK, lot, Objects.toString(item, ""));
     }
@@ -172,12 +173,12 @@ public class PoolScripts {
         run(Script.COUNT, poolId, code);
     }
 
-    /// Tells Redis that PostgreSQL has stored these entries.
+    /// Acknowledges in Redis the entries that PostgreSQL has stored.
     ///
     /// @param refused the entries that PostgreSQL refused. Redis treats a refused admission as not
-    ///   stored until it has ended there, too, so it is never confirmed to a repeated request.
+    ///   stored until it has ended there, too, so it is never confirmed to a retried request.
     public void stored(UUID poolId, List<StreamEntry> entries, Set<StreamEntry> refused) {
-        // An entry that was taken over can be in one commit twice.
+        // An entry that was claimed from another instance can be in one commit twice.
         chunks(new LinkedHashSet<>(entries)).forEach(chunk -> acknowledge(poolId, chunk, refused));
     }
 
@@ -259,7 +260,7 @@ public class PoolScripts {
                 .toList();
     }
 
-    /// Takes over entries that another instance has not stored in time.
+    /// Claims pending entries (`XAUTOCLAIM`) that another instance has not stored in time.
     public List<StreamEntry> takeOver(UUID poolId) {
         return run(Script.TAKEOVER, poolId, writer, takeoverDelay.toMillis(), CHUNK).entries();
     }
@@ -268,8 +269,8 @@ public class PoolScripts {
         return RedisPool.of(run(Script.READ, poolId));
     }
 
-    /// Reads many pools at once. Lettuce sends the commands of all threads over one connection
-    /// without waiting for replies. Pools that could not be read are missing in the result.
+    /// Reads many pools at once. Lettuce pipelines the commands of all threads over one connection.
+    /// Pools that could not be read are missing in the result.
     public Map<UUID, RedisPool> readAll(Collection<UUID> poolIds) {
         Map<UUID, RedisPool> pools = new ConcurrentHashMap<>();
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -319,8 +320,7 @@ public class PoolScripts {
                 .toList();
     }
 
-    /// Deletes what Redis knows of the pool. [#restore], [#restoreLots] and [#finish] have to
-    /// follow.
+    /// Deletes the pool's state in Redis. [#restore], [#restoreLots] and [#finish] have to follow.
     public void rebuild(PoolRow pool, long lastTicket, long lastNumber, Instant lastArrival) {
         run(
                 Script.REBUILD,
@@ -462,7 +462,7 @@ public class PoolScripts {
     }
 
     /// @param ofDraw the entries of a draw that was due
-    /// @param replies one for each arrival
+    /// @param replies one reply per arrival
     public record Entered(List<StreamEntry> ofDraw, List<ScriptReply> replies) {
 
         /// All entries that the script has made.
@@ -479,7 +479,7 @@ public class PoolScripts {
 
     /// The counters of the last seconds.
     ///
-    /// @param now the current second of the clock of Redis
+    /// @param now the current second of the Redis clock
     public record Counts(Instant now, List<CountPerSecond> counts) {
 
         private static Counts of(ScriptReply reply) {

@@ -5,15 +5,16 @@ import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/// The state of a pool in Redis at one moment, as `read.lua` returns it.
+/// A snapshot of a pool in Redis, as `read.lua` returns it.
 ///
-/// @param items by their positions; empty during a rebuild
-/// @param entries of the stream that PostgreSQL has not stored yet
+/// @param items the items by position; empty during a rebuild
+/// @param entries the stream entries that PostgreSQL has not stored yet
 /// @param sameRun whether there was no restart and no failover since the pool was built
 /// @param rebuilding how long the current rebuild has been running; zero if there is none
-/// @param counts number of counters of the last seconds
+/// @param counts the number of counters of the last seconds
 /// @param waitlistMoved whether positions have changed since they were last read
-/// @param closes when it closes by itself, in microseconds since 1970; empty if never
+/// @param closes the automatic closing time, in microseconds since the Unix epoch; empty if there
+///   is none
 /// @param isDrawDue whether people still wait in the lottery of an opening that has come
 public record RedisPool(
         String state,
@@ -57,7 +58,7 @@ public record RedisPool(
         return items.getOrDefault(position, Item.NONE);
     }
 
-    /// @param unwritten admitted units that PostgreSQL has not stored yet
+    /// @param unwritten the admitted units that PostgreSQL has not stored yet
     public record Item(
             boolean isOpen,
             long waiting,

@@ -6,11 +6,12 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;
 
-/// Knows how far the gateways have got with their entries, so that a lottery is drawn only when all
-/// its entries have come (ADR 53). Each gateway reports its [Watermark] with every batch, and at
+/// Tracks the event-time watermark of each gateway, so that a lottery is drawn only after all its
+/// entries have arrived (ADR 53). Each gateway reports its [Watermark] with every batch, and at
 /// least once a second.
 ///
-/// Both methods throw Spring's `DataAccessException` if Redis does not answer.
+/// Both methods throw Spring's `DataAccessException` if Redis does not respond. This class is
+/// thread-safe.
 public class Watermarks {
 
     /// A gateway that was silent for this long has stopped, and its entries are gone with it.
@@ -51,7 +52,8 @@ public class Watermarks {
 
     private record Reading(Instant earliest, long nanos) {}
 
-    /// @param gateway differs for each process
-    /// @param at all entries that the gateway received before this time have been decided
+    /// @param gateway the gateway ID, unique per process
+    /// @param at the watermark: all entries that the gateway received before this time have been
+    ///   decided
     public record Watermark(UUID gateway, Instant at) {}
 }

@@ -20,12 +20,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
 
-/// Compares the unit counts of Redis and PostgreSQL. They may differ for a while, until the entries
-/// of a crashed instance are taken over. If a pool differs for longer than that, it is compared
-/// once more while its row is locked, and paused if it still differs.
+/// Detects drift between the unit counts in Redis and PostgreSQL. They may differ for a while,
+/// until the entries of a crashed instance are taken over. If a pool differs for longer than that,
+/// it is compared once more while its row is locked, and paused if it still differs.
 ///
 /// Usually Redis is compared with the rows in `pool_item`, which needs no query. A full audit also
 /// counts the rows in `place`; a coupon campaign may have a million.
+///
+/// Not thread-safe.
 public class ConsistencyMonitor {
 
     private static final Logger log = LoggerFactory.getLogger(ConsistencyMonitor.class);
@@ -41,7 +43,7 @@ public class ConsistencyMonitor {
     /// not know of it until another instance has taken the entries over.
     private final Duration driftAllowed;
 
-    /// Since when each pool has differed.
+    /// When each pool began to drift.
     private final Map<UUID, Instant> drifted = new HashMap<>();
 
     private final AtomicLong drift = new AtomicLong();
@@ -66,7 +68,8 @@ public class ConsistencyMonitor {
 
     /// Does nothing until the interval has passed.
     ///
-    /// @param inRedis read after `rows`; pools that could not be read are missing
+    /// @param inRedis the Redis snapshots, read after `rows`; pools that could not be read are
+    ///   missing
     /// @param unsynced the pools with ended admissions that are not applied in Redis yet
     public void compare(List<PoolRow> rows, Map<UUID, RedisPool> inRedis, Set<UUID> unsynced) {
         var now = clock.instant();
@@ -119,7 +122,7 @@ public class ConsistencyMonitor {
             }
             return units;
         } catch (DataAccessException e) {
-            log.atWarn().addKeyValue("pool", id).setCause(e).log("pool not audited");
+            log.atWarn().addKeyValue("pool", id).setCause(e).log("pool audit failed");
             return 0;
         }
     }

@@ -18,11 +18,11 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Recovers the admissions that PostgreSQL has confirmed and then lost, from their copies in Redis.
+/// Recovers the admissions that PostgreSQL has committed and then lost, from their copies in Redis.
 /// That has to happen before a rebuild deletes the copies.
 ///
 /// A person who waited gets the same place on the waitlist. A person who was admitted is admitted
-/// again if the [PoolOwner] allows it, and is otherwise told. The admission is stored in either
+/// again if the [PoolOwner] allows it, and is otherwise notified. The admission is stored in either
 /// case, so that the `AdmissionLog` agrees with its receipt.
 public class LostAdmissions {
 
@@ -112,7 +112,7 @@ public class LostAdmissions {
                     .addKeyValue("pool", pool.poolId())
                     .addKeyValue("lost", lost.size())
                     .addKeyValue("notAdmittedAgain", toTell.size())
-                    .log("admissions that the database had lost recovered from Redis");
+                    .log("admissions recovered from Redis after database data loss");
         }
         return !lost.isEmpty();
     }

@@ -5,12 +5,25 @@ import com.winemall.firstcome.postgres.JdbcAdmissions;
 import com.winemall.firstcome.redis.RedisPool;
 import java.util.UUID;
 
-/// The counts of one item of a pool in Redis and in PostgreSQL.
+/// A comparison of one pool item's counts in Redis and PostgreSQL.
 ///
-/// @param drift units by which the two differ, or by which the counts in Redis do not add up
+/// @param poolId the pool ID
+/// @param quantity the total number of units
+/// @param drift the number of units by which the two stores differ, or by which the Redis counts do
+///   not add up
+/// @param redis the counts in Redis
+/// @param database the counts in PostgreSQL
 public record PoolAudit(UUID poolId, long quantity, long drift, Side redis, Side database) {
 
-    /// @param underWay units of changes that the other side does not know yet
+    /// A pool item's counts in one data store.
+    ///
+    /// @param free the number of available units
+    /// @param held the number of reserved units
+    /// @param sold the number of units sold
+    /// @param withdrawn the number of units withdrawn from the pool
+    /// @param waiting the waitlist length
+    /// @param underWay the number of units in changes that have not yet reached the other store
+    /// @param epoch the pool's generation, which increases when it is rebuilt
     public record Side(
             long free,
             long held,

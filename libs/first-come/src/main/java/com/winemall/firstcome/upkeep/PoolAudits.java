@@ -44,7 +44,7 @@ public class PoolAudits {
     /// Counts all admissions of an item.
     ///
     /// @return empty if no pool has this item
-    /// @throws org.springframework.dao.DataAccessException if Redis or PostgreSQL does not answer
+    /// @throws org.springframework.dao.DataAccessException if Redis or PostgreSQL does not respond
     public Optional<PoolAudit> audit(UUID itemId) {
         return pools.ofItem(itemId)
                 .flatMap(found ->
@@ -122,7 +122,7 @@ public class PoolAudits {
         return pool.items().stream().mapToLong(drift).sum();
     }
 
-    /// @param unsynced released units that Redis still counts as held or sold
+    /// @param unsynced the released units that Redis still counts as held or sold
     private static long driftFromRow(ItemRow item, long unsynced, RedisPool.Item inRedis) {
         long sum = inRedis.free() + inRedis.held() + inRedis.sold() + inRedis.withdrawn();
         long taken = inRedis.held() + inRedis.sold() - inRedis.unwritten();
@@ -131,10 +131,11 @@ public class PoolAudits {
                 + Math.abs(item.quantity() - inRedis.quantity());
     }
 
-    /// Reads PostgreSQL between two reads of Redis, until nothing has changed in between. For a
-    /// pool that always changes, the result with the smallest drift is returned.
+    /// An optimistic read: reads PostgreSQL between two reads of Redis, and retries until nothing
+    /// has changed in between. For a pool that always changes, the result with the smallest drift
+    /// is returned.
     ///
-    /// @param reading reads from PostgreSQL, and returns the comparison with Redis
+    /// @param reading a function that reads from PostgreSQL, and returns the comparison with Redis
     private <T> Optional<T> whileUnchanged(
             UUID poolId,
             Function<PoolRow, Function<RedisPool, T>> reading,

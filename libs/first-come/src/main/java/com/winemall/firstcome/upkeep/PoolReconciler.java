@@ -27,7 +27,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.transaction.support.TransactionOperations;
 
-/// Brings Redis to the state of PostgreSQL, and stores in PostgreSQL what Redis has decided.
+/// Reconciles Redis with PostgreSQL, the source of truth, and persists Redis's pending decisions.
 /// Several instances may reconcile the same pool at the same time.
 public class PoolReconciler {
 
@@ -36,7 +36,7 @@ public class PoolReconciler {
     /// After this time, the instance that rebuilds a pool has probably crashed.
     private static final Duration REBUILD_TIMEOUT = Duration.ofSeconds(15);
 
-    /// How long Redis keeps a settled pool.
+    /// The TTL of a settled pool in Redis.
     private static final Duration RETENTION = Duration.ofDays(7);
 
     private final Lots lots;
@@ -82,7 +82,7 @@ public class PoolReconciler {
 
     /// Does nothing if the two agree and nothing is pending.
     ///
-    /// @param pool read before `inRedis`
+    /// @param pool the pool row, read before `inRedis`
     /// @param unsynced whether the pool has ended admissions that are not applied in Redis yet
     void reconcile(PoolRow pool, RedisPool inRedis, boolean unsynced) {
         if (pool.state() != PoolState.SETTLED) {
@@ -119,7 +119,7 @@ public class PoolReconciler {
         }
     }
 
-    /// Draws a lottery to its end, also if its people do not ask for their results.
+    /// Completes a lottery draw even if no entrant requests a result.
     private void draw(UUID poolId) {
         List<StreamEntry> entries;
         do {
@@ -173,7 +173,7 @@ public class PoolReconciler {
     }
 
     /// Locks the pool's row, so that no other instance stores an admission that the rebuilt pool
-    /// would miss. After the commit, entries of the earlier epoch are refused.
+    /// would miss. After the commit, entries of the earlier epoch are fenced off.
     private Optional<PoolRow> rebuildLocked(UUID poolId, boolean isForced) {
         var locked = pools.lock(List.of(poolId)).get(poolId);
         if (locked == null || !(isForced || isLost(scripts.read(poolId), locked))) {
@@ -278,7 +278,7 @@ public class PoolReconciler {
             return;
         }
         statistics.save(poolId);
-        // The expiry is set before the commit. A settled pool is not reconciled again, so a crash
+        // The TTL is set before the commit. A settled pool is not reconciled again, so a crash
         // right after the commit would leave its keys in Redis forever.
         scripts.expire(poolId, RETENTION);
         transaction.executeWithoutResult(_ -> {

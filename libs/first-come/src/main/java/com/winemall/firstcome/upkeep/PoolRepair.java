@@ -11,8 +11,8 @@ import com.winemall.settings.Messages;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Rebuilds a pool about which Redis and PostgreSQL disagree, and opens it again if it was paused
-/// for that reason.
+/// Rebuilds a pool that has drifted between Redis and PostgreSQL, and resumes it if the drift had
+/// paused it.
 public class PoolRepair implements Repair {
 
     private static final Messages TEXTS = Messages.named("pool-repair");

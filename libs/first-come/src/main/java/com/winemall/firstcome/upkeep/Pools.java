@@ -32,7 +32,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 
 /// Opens, changes and closes pools. Each method changes PostgreSQL, in the current transaction if
 /// there is one. Redis is updated soon after the commit, or when it is available again. Except for
-/// [#grow], [#shrink] and [#cut], a repeated call changes nothing.
+/// [#grow], [#shrink] and [#cut], the methods are idempotent.
 public class Pools {
 
     private static final Logger log = LoggerFactory.getLogger(Pools.class);
@@ -89,7 +89,7 @@ public class Pools {
                                 }));
     }
 
-    /// Takes away units that no stored admission has. Call it in a transaction. If Redis has just
+    /// Removes units that no stored admission has. Call it in a transaction. If Redis has just
     /// admitted a person to these units, that admission is refused before it is confirmed.
     ///
     /// @return false if the item is closed or has too few free units; nothing has changed then
@@ -97,7 +97,7 @@ public class Pools {
         return takeAway(itemId, units, item -> !item.isOver() && item.free() >= units);
     }
 
-    /// Takes away units that no longer exist, even if admissions have them. The owner ends such
+    /// Removes units that no longer exist, even if admissions have them. The owner ends such
     /// admissions, and their units then go to no other person. Call it in a transaction.
     ///
     /// @return false if the item is closed; nothing has changed then
@@ -126,7 +126,7 @@ public class Pools {
                 .orElse(0L);
     }
 
-    /// Changes when the pool of this item closes by itself. Call it in a transaction.
+    /// Changes the automatic closing time of this item's pool. Call it in a transaction.
     ///
     /// @return false if the pool is closed already
     public boolean closeAt(UUID itemId, Instant closesAt) {
@@ -134,12 +134,12 @@ public class Pools {
         return rows.closeAt(itemId, closesAt);
     }
 
-    /// Closes the pool if its time is over.
+    /// Closes the pool if its closing time has passed.
     void closeIfOver(UUID poolId, Instant now) {
         change(poolId, () -> rows.closeIfOver(poolId, now));
     }
 
-    /// Stops new admissions to an item for good, and closes the pool with its last open item.
+    /// Stops new admissions to an item permanently, and closes the pool with its last open item.
     /// `PoolOwner.settled` is called when the item's earlier admissions are stored.
     public void close(UUID itemId) {
         rows.ofItem(itemId)
@@ -155,8 +155,8 @@ public class Pools {
         }
     }
 
-    /// Returns an item's counts from Redis, or from PostgreSQL if Redis does not answer or has no
-    /// current copy of the pool.
+    /// Returns an item's counts from Redis, falling back to PostgreSQL if Redis does not respond or
+    /// has no current copy of the pool.
     public Optional<PoolView> find(UUID itemId) {
         return Optional.ofNullable(findAll(List.of(itemId)).get(itemId));
     }

@@ -15,8 +15,8 @@ import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Reconciles changed pools at once, and all pools at an interval. An idle pool costs one read of
-/// Redis.
+/// The reconciliation loop: reconciles dirty pools immediately, and all pools periodically. An idle
+/// pool costs one read of Redis.
 public class ReconcilerWorker extends Worker {
 
     private static final Logger log = LoggerFactory.getLogger(ReconcilerWorker.class);
@@ -75,7 +75,7 @@ public class ReconcilerWorker extends Worker {
                     reconcileAll();
                 }
             } catch (RuntimeException e) {
-                log.atWarn().setCause(e).log("pools not reconciled; will be retried");
+                log.atWarn().setCause(e).log("reconciliation loop failed; will retry");
             }
         }
     }
@@ -120,7 +120,7 @@ public class ReconcilerWorker extends Worker {
             log.atWarn()
                     .addKeyValue("pool", poolId)
                     .setCause(e)
-                    .log("pool not reconciled; will be retried");
+                    .log("pool reconciliation failed; will retry");
         }
     }
 }

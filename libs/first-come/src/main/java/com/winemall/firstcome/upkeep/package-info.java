@@ -1,5 +1,5 @@
-/// Opens, changes and closes pools, and keeps Redis in step with PostgreSQL. Start reading at
-/// [Pools], and then at [ReconcilerWorker].
+/// Opens, changes and closes pools, and reconciles Redis with PostgreSQL. Start reading at [Pools],
+/// and then at [ReconcilerWorker].
 @NullMarked
 package com.winemall.firstcome.upkeep;
 

@@ -9,9 +9,9 @@ import org.springframework.web.client.RestClientException;
 import org.springframework.web.service.invoker.HttpExchangeAdapter;
 import org.springframework.web.service.invoker.HttpRequestValues;
 
-/// Sends each request of a client to the first instance of a service that takes it.
+/// Client-side failover: sends each request to the first service instance that accepts it.
 ///
-/// @param adapterAt returns the adapter that calls one instance
+/// @param adapterAt a function that returns the adapter for one instance
 record FailoverAdapter(Instances instances, Function<URI, HttpExchangeAdapter> adapterAt)
         implements HttpExchangeAdapter {
 

@@ -11,11 +11,11 @@ import org.springframework.web.client.HttpServerErrorException.ServiceUnavailabl
 import org.springframework.web.client.ResourceAccessException;
 import org.springframework.web.client.RestClientException;
 
-/// The addresses of one service's instances. All share a database, so any of them can answer. In a
-/// setting, the addresses are separated by commas. On Kubernetes the only address is that of the
-/// Service.
+/// The addresses of one service's instances. All share a database, so any of them can serve a
+/// request. In a setting, the addresses are separated by commas. On Kubernetes the only address is
+/// that of the Service.
 ///
-/// @param addresses at least one, tried in this order
+/// @param addresses the instance addresses in failover order; at least one
 public record Instances(List<URI> addresses) {
 
     public Instances {
@@ -31,10 +31,10 @@ public record Instances(List<URI> addresses) {
                 Stream.of(setting.split(",")).map(String::strip).map(URI::create).toList());
     }
 
-    /// Sends a request to the first instance that is reachable and does not answer 503.
+    /// Sends a request to the first instance that is reachable and does not return 503.
     ///
-    /// @param request may be sent to several instances, so it must be idempotent
-    /// @throws RestClientException of the last instance
+    /// @param request the request, which may be sent to several instances, so it must be idempotent
+    /// @throws RestClientException the failure of the last instance tried
     public <T extends @Nullable Object> T ask(Function<URI, T> request) {
         for (var address : addresses.subList(0, addresses.size() - 1)) {
             try {

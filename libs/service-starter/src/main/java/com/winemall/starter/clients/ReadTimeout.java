@@ -5,7 +5,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/// How long the client of an interface waits for an answer. An interface without this annotation
+/// The read timeout for clients of the annotated interface. An interface without this annotation
 /// gets [#DEFAULT_SECONDS].
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

@@ -24,12 +24,12 @@ import org.springframework.web.service.invoker.HttpExchangeAdapter;
 import org.springframework.web.service.invoker.HttpRequestValues;
 import org.springframework.web.service.invoker.HttpServiceProxyFactory;
 
-/// Makes the clients of all calls between services, from the `@HttpExchange` interfaces that the
-/// controllers implement. A client is cheap, so make it where you call.
+/// Creates service-to-service HTTP clients from the `@HttpExchange` interfaces that the controllers
+/// implement. Clients are cheap, so create one at the call site. This class is thread-safe.
 ///
-/// A call may reach several instances, so it must be idempotent. It throws a
-/// [org.springframework.web.client.RestClientException] if the answer is an error, lacks its body,
-/// or does not come within the interface's [ReadTimeout].
+/// A request may fail over to other instances, so it must be idempotent. A client throws
+/// [org.springframework.web.client.RestClientException] on an error status, a missing response
+/// body, or when the interface's [ReadTimeout] expires.
 public final class ServiceClients {
 
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
@@ -40,8 +40,8 @@ public final class ServiceClients {
     private final ConversionService conversions = new DefaultFormattingConversionService();
     private final Map<Route, HttpExchangeAdapter> adapters = new ConcurrentHashMap<>();
 
-    // It is made at the start, because its threads inherit the context class loader, by which the
-    // all-in-one program tells the services apart.
+    // Created at startup, because its threads inherit the context class loader, which identifies
+    // the service in the all-in-one process.
     private final HttpClient connections =
             HttpClient.newBuilder()
                     .version(HttpClient.Version.HTTP_1_1)
@@ -57,14 +57,15 @@ public final class ServiceClients {
         this.builder = builder;
     }
 
-    /// Returns a client that calls for a member of staff, or for the scheduled audit.
+    /// Returns a client that authenticates with the bearer token of a staff member or the scheduled
+    /// audit.
     ///
     /// @param authorization the value of the `Authorization` header
     public <T> T withToken(Class<T> api, ShopService service, String authorization) {
         return client(api, service, HttpHeaders.AUTHORIZATION, authorization);
     }
 
-    /// Returns a client that calls on this service's own behalf.
+    /// Returns a client that authenticates with the service key.
     public <T> T withServiceKey(Class<T> api, ShopService service) {
         return client(api, service, ServiceKeys.HEADER, serviceKey);
     }

@@ -23,7 +23,7 @@ public enum ShopService {
         return Stream.of(values()).filter(service -> service.id.equals(id)).findAny();
     }
 
-    /// The name in settings, logs and answers.
+    /// The name in settings, logs and responses.
     public String id() {
         return id;
     }

@@ -1,4 +1,4 @@
-/// The clients of HTTP calls between the services. Start reading at `ServiceClients`.
+/// HTTP clients for service-to-service requests. Start reading at `ServiceClients`.
 @NullMarked
 package com.winemall.starter.clients;
 

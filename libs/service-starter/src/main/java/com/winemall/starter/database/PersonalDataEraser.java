@@ -6,8 +6,8 @@ import com.winemall.contracts.CustomerId;
 import java.util.Collection;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// Erases the copies of personal data in the tables that all services have. Each service that knows
-/// customers calls it when an account is deleted.
+/// Erases personal data from the tables that all services have (GDPR right to erasure). Each
+/// service that knows customers calls it when an account is deleted.
 public class PersonalDataEraser {
 
     private final JdbcClient jdbc;
@@ -16,11 +16,11 @@ public class PersonalDataEraser {
         this.jdbc = jdbc;
     }
 
-    /// Erases the stored answers to these customers, and all stored answers and settled dead
-    /// letters that name them, such as the answer to a sign-up or to an order that staff placed.
+    /// Erases the stored responses to these customers, and all stored responses and settled dead
+    /// letters that name them, such as the response to a sign-up or to an order that staff placed.
     ///
-    /// The idempotency keys stay, so that a repeated request is refused instead of having a second
-    /// effect. A dead letter that still waits is needed for its redrive.
+    /// The idempotency keys stay, so that a retry is rejected instead of running twice. A dead
+    /// letter that still waits is needed for its redrive.
     public void erase(Collection<CustomerId> customers) {
         if (customers.isEmpty()) {
             return;

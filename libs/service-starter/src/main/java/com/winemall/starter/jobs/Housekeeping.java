@@ -7,9 +7,8 @@ import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.scheduling.config.FixedDelayTask;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 
-/// Removes the rows that each [RetentionPolicy] no longer keeps, in batches that are committed one
-/// by one. Each policy is a scheduled task of its own, so one that fails is logged and repeated,
-/// and stops no other.
+/// Purges the expired rows of each [RetentionPolicy], one transaction per batch. Each policy is a
+/// separate scheduled task, so a failure is logged and retried without affecting the others.
 public class Housekeeping implements SchedulingConfigurer {
 
     public static final int BATCH_MAX = 1_000;

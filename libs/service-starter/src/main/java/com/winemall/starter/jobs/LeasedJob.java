@@ -17,13 +17,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 
-/// A polling job that calls an outside system once for each row that is due. A row is leased in a
-/// transaction, which makes it due again when the lease ends; the call is made after the commit, on
-/// a virtual thread and outside any transaction, and stores its own result. A call whose instance
-/// crashed is thus made again: the outside system has to recognise it, by an idempotency key for
-/// example.
+/// A polling job that calls an external system for each due row, under a lease.
 ///
-/// @param <T> a leased row
+/// The row is leased in a transaction and becomes due again when the lease expires. The call runs
+/// after the commit, on a virtual thread outside any transaction, and stores its own result. Calls
+/// run concurrently, up to a limit (bulkhead), so subclasses must be thread-safe.
+///
+/// Execution is at least once: a call is retried if its instance crashes, so the external system
+/// must deduplicate it, for example by an idempotency key.
+///
+/// @param <T> the type of a leased row
 public abstract class LeasedJob<T> implements PollingJob, SmartLifecycle {
 
     private static final Logger log = LoggerFactory.getLogger(LeasedJob.class);
@@ -37,8 +40,8 @@ public abstract class LeasedJob<T> implements PollingJob, SmartLifecycle {
 
     private volatile @Nullable ExecutorService threads;
 
-    /// @param callsMax calls made at once
-    /// @param lease longer than a call takes, with all its timeouts
+    /// @param callsMax the maximum number of concurrent calls
+    /// @param lease the lease duration, which must exceed a call including all its timeouts
     protected LeasedJob(String name, int callsMax, Duration lease, Clock clock) {
         this.name = name;
         this.callsMax = callsMax;
@@ -47,19 +50,19 @@ public abstract class LeasedJob<T> implements PollingJob, SmartLifecycle {
         this.permits = new Semaphore(callsMax);
     }
 
-    /// Leases rows that are due, in the transaction under way; see [#handleDue].
+    /// Leases rows that are due, in the current transaction; see [#handleDue].
     ///
-    /// @param until when they are due again
+    /// @param until the lease expiry
     protected abstract List<T> lease(Instant now, Instant until, int max);
 
     /// Makes the call and stores its result: when the row is due again, if ever. If this throws,
-    /// the row is due again when its lease ends.
+    /// the row is due again when its lease expires.
     protected abstract void call(T row);
 
     /// Names a row in logs.
     protected abstract Object idOf(T row);
 
-    /// Returns the time at which a lease that begins now ends, and its row is due again.
+    /// Returns the expiry of a lease that starts now.
     public final Instant leaseEnd() {
         return clock.instant().plus(lease);
     }
@@ -96,7 +99,7 @@ public abstract class LeasedJob<T> implements PollingJob, SmartLifecycle {
                     .addKeyValue("timer", name)
                     .addKeyValue("id", idOf(row))
                     .setCause(e)
-                    .log("call failed; retrying when its lease ends");
+                    .log("leased job failed; retrying when its lease expires");
         } finally {
             permits.release();
             leased.decrementAndGet();
@@ -132,7 +135,7 @@ public abstract class LeasedJob<T> implements PollingJob, SmartLifecycle {
                         Thread.ofVirtual().name(name + "-", 0).factory());
     }
 
-    /// Waits for calls under way, so that their results are stored.
+    /// Waits for in-flight calls, so that their results are stored.
     @Override
     public final void stop() {
         var stopped = Objects.requireNonNull(threads);
@@ -142,7 +145,7 @@ public abstract class LeasedJob<T> implements PollingJob, SmartLifecycle {
             if (!stopped.awaitTermination(lease.toMillis(), TimeUnit.MILLISECONDS)) {
                 log.atWarn()
                         .addKeyValue("timer", name)
-                        .log("stopped during calls; they are made again when their leases end");
+                        .log("stopped with calls in flight; retrying when their leases expire");
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

@@ -17,10 +17,10 @@ import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 /// the database (ADR 27). Every instance reports the same values, so they must not be added up.
 ///
 /// Declare a query while the beans are created; a later one never runs. Each query is a scheduled
-/// task of its own. One that fails is logged and repeated, and its gauges keep their last values.
+/// task of its own. One that fails is logged and retried, and its gauges keep their last values.
 public final class PolledGauges implements SchedulingConfigurer {
 
-    /// The usual pause between two runs of a query.
+    /// The default polling interval.
     public static final Duration INTERVAL = Duration.ofSeconds(15);
 
     private final List<FixedDelayTask> tasks = new CopyOnWriteArrayList<>();
@@ -38,7 +38,7 @@ public final class PolledGauges implements SchedulingConfigurer {
 
     /// Returns the latest result of a query, from which the caller makes its gauges.
     ///
-    /// @param initial stands for the result until the query has run
+    /// @param initial the value returned until the query has run
     public <T> Supplier<T> poll(Duration interval, T initial, Supplier<T> query) {
         var latest = new AtomicReference<>(initial);
         refresh(interval, () -> latest.set(query.get()));

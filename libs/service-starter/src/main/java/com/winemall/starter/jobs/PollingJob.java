@@ -2,10 +2,10 @@ package com.winemall.starter.jobs;
 
 import java.time.Duration;
 
-/// A job that handles the rows of a table that are due. The starter calls each bean of this type at
-/// its interval while its [#dueCondition] holds: one batch is one transaction, and a full batch is
-/// followed by the next at once. A batch that fails is rolled back, logged, and tried again at the
-/// next interval.
+/// A job that polls a table for due rows, using it as a work queue. The starter calls each bean of
+/// this type at its interval while its [#dueCondition] holds: one batch is one transaction, and a
+/// full batch is followed by the next at once. A batch that fails is rolled back, logged, and
+/// retried at the next interval.
 public interface PollingJob {
 
     /// The name of this job. Logs and metrics have it as `timer`.
@@ -20,7 +20,7 @@ public interface PollingJob {
     /// PostgreSQL may expect an early match, and scan the whole table.
     String dueCondition();
 
-    /// Locks and handles rows that are due, in the transaction under way. With `for update skip
+    /// Locks and handles rows that are due, in the current transaction. With `for update skip
     /// locked` any number of instances share the work.
     ///
     /// @return how many rows were handled

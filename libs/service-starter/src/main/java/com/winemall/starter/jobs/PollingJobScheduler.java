@@ -119,7 +119,7 @@ final class PollingJobScheduler implements SchedulingConfigurer {
             if (!isFailing) {
                 log.atLevel(e instanceof BadSqlGrammarException ? Level.ERROR : Level.WARN)
                         .setCause(e)
-                        .log("conditions of timers not read; running all timers");
+                        .log("failed to check due conditions; running all polling jobs");
             }
             isFailing = true;
             return Collections.nCopies(timers.size(), true);
@@ -200,7 +200,7 @@ final class PollingJobScheduler implements SchedulingConfigurer {
                 log.atError()
                         .addKeyValue("timer", job.jobName())
                         .setCause(e)
-                        .log("timer failed; retrying at its next interval");
+                        .log("polling job failed; retrying at its next interval");
             } finally {
                 nextRunNanos = System.nanoTime() + job.interval().toNanos();
                 running.unlock();

@@ -6,10 +6,10 @@ import java.time.Duration;
 import java.time.Instant;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// Declares which rows are no longer needed. They are removed some time later, so a query that must
+/// Declares the retention period of rows. They are removed some time later, so a query that must
 /// not see an expired row has to check its time.
 ///
-/// @param keptFor zero if each row has its own time of expiry
+/// @param keptFor the retention period; zero if each row has its own expiry time
 /// @param interval the pause between two removals
 public record RetentionPolicy(Duration keptFor, Removal removal, Duration interval) {
 
@@ -19,7 +19,7 @@ public record RetentionPolicy(Duration keptFor, Removal removal, Duration interv
     /// Declares rows that are simply deleted. A row that another transaction has locked is left for
     /// the next time.
     ///
-    /// @param condition SQL, in which `:before` is the present time less `keptFor`
+    /// @param condition the SQL predicate, in which `:before` is the current time minus `keptFor`
     public static RetentionPolicy forTable(String table, String condition, Duration keptFor) {
         var sql =
                 """

@@ -2,7 +2,7 @@ package com.winemall.starter.jobs;
 
 import java.util.List;
 
-/// A bean whose tables keep their rows only for a time. [Housekeeping] removes the old ones.
+/// A bean that declares retention policies for its tables. [Housekeeping] enforces them.
 public interface RetentionPolicyProvider {
 
     List<RetentionPolicy> retentionPolicies();

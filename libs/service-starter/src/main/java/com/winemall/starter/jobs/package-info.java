@@ -1,5 +1,5 @@
-/// Background work that is kept as rows: polling jobs, leased jobs and retention policies. No work
-/// is forgotten when an instance stops, and all instances of a service share it.
+/// Durable, database-backed background work: polling jobs, leased jobs and retention policies. The
+/// work survives restarts and is shared by all instances of a service.
 @NullMarked
 package com.winemall.starter.jobs;
 

@@ -4,7 +4,7 @@ import com.winemall.contracts.Message;
 import com.winemall.contracts.Topic;
 import java.util.List;
 
-/// A listener for messages that are not urgent and get no answer. It handles all messages of a poll
+/// A listener for messages that are not urgent and need no reply. It handles all messages of a poll
 /// together.
 public abstract class BatchListener<M extends Message> implements PollListener<M> {
 

@@ -18,9 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.kafka.core.KafkaAdmin;
 
-/// Removes stopped consumers that have an instance id from their groups. Otherwise Kafka would keep
-/// their partitions assigned until the session expires. That is wanted after a crash, but not after
-/// an orderly stop.
+/// Removes stopped static members (consumers with an instance ID) from their consumer groups.
+/// Otherwise Kafka would keep their partitions assigned until the session expires. That is wanted
+/// after a crash, but not after a graceful shutdown.
 final class ConsumerGroupLeaver {
 
     private static final Logger log = LoggerFactory.getLogger(ConsumerGroupLeaver.class);
@@ -44,7 +44,7 @@ final class ConsumerGroupLeaver {
         } catch (ExecutionException | TimeoutException e) {
             log.atWarn()
                     .setCause(e)
-                    .log("consumer groups not left; partitions move when the session expires");
+                    .log("failed to leave consumer groups; rebalance waits for session timeout");
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }

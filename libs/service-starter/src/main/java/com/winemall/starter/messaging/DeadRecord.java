@@ -13,15 +13,15 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.header.Headers;
 import org.jspecify.annotations.Nullable;
 
-/// A record that a consumer could not handle. The topic `<topic>.<consumer>.dlt` holds it with its
-/// original key, value and headers; further headers hold the reason.
+/// A record that a consumer could not handle. The dead-letter topic `<topic>.<consumer>.dlt` holds
+/// it with its original key, value and headers; further headers hold the reason.
 ///
-/// @param topic of the original record, as are `partition` and `offset`
-/// @param sentAt time of the original record; identifies it together with partition and offset,
-///   which are used again after a broker has lost its data
-/// @param headers of the original record
+/// @param topic the original topic, to which `partition` and `offset` also refer
+/// @param sentAt the original timestamp, which is part of the record's identity because offsets are
+///   reused after a broker loses data
+/// @param headers the original headers
 /// @param error why the record could not be handled
-/// @param attempts how often the record was tried on its own, apart from its poll
+/// @param attempts the number of times the record was tried individually, outside its batch
 /// @param at when it became a dead letter
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record DeadRecord(

@@ -82,7 +82,7 @@ class HandledOffsets implements ReplayFilter.Memory {
         } catch (DataAccessException e) {
             log.atWarn()
                     .addKeyValue("reason", e.getClass().getSimpleName())
-                    .log("handled offsets not stored; their records can be handled again");
+                    .log("failed to store handled offsets; records may be reprocessed");
         }
     }
 

@@ -2,11 +2,11 @@ package com.winemall.starter.messaging;
 
 import java.time.Instant;
 
-/// Consecutive records of one partition that a consumer has handled and answered.
+/// Consecutive records of one partition that a consumer has handled and replied to.
 ///
 /// @param first the offset of the first record
 /// @param next the offset after the last record
-/// @param newestSentAt none of the records has a later timestamp
+/// @param newestSentAt an upper bound on the record timestamps
 record HandledRange(long first, long next, Instant newestSentAt) {
 
     boolean includes(long offset) {

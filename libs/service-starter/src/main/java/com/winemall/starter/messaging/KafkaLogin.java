@@ -14,8 +14,8 @@ import org.springframework.boot.kafka.autoconfigure.KafkaProperties;
 import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 
-/// The user and password for Kafka. Its clients take them only inside a line of JAAS, whose quoting
-/// a secret store cannot provide.
+/// The Kafka SASL credentials. Kafka clients accept them only inside a JAAS configuration string,
+/// whose quoting a secret store cannot provide.
 @ConfigurationProperties(KafkaLogin.PREFIX)
 record KafkaLogin(
         @Nullable String user,
@@ -30,9 +30,9 @@ record KafkaLogin(
                 .bindOrCreate(PREFIX, KafkaLogin.class);
     }
 
-    /// Adds the login, if there is one, to the settings that producers, consumers and admins share.
+    /// Adds the credentials, if any, to the settings that producers, consumers and admins share.
     ///
-    /// @throws InvalidSetting if the login is incomplete, or the protocol would ignore it
+    /// @throws InvalidSetting if the credentials are incomplete, or the protocol would ignore them
     void addTo(KafkaProperties kafka) {
         var secret = Secret.valueOf(password);
         if (!StringUtils.hasLength(user) && !StringUtils.hasLength(secret)) {

@@ -1,6 +1,7 @@
 package com.winemall.starter.messaging;
 
-/// A record that cannot be decoded as a message of its topic. Retrying does not help.
+/// Thrown for a record that cannot be deserialised as a message of its topic (a poison message).
+/// Not retryable.
 public class MalformedMessage extends RuntimeException {
 
     private static final long serialVersionUID = 1;

@@ -24,7 +24,7 @@ import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Encodes messages for Kafka: the value is JSON, the headers are CloudEvents attributes (binary
-/// mode of the Kafka protocol binding).
+/// mode of the Kafka protocol binding). This class is thread-safe.
 public final class MessageCodec {
 
     private static final String TYPE = "ce_type";
@@ -43,7 +43,7 @@ public final class MessageCodec {
 
     private final byte[] source;
 
-    /// @param source name of the sending service
+    /// @param source the name of the sending service
     public MessageCodec(String source) {
         this.source = ("/" + source).getBytes(UTF_8);
     }

@@ -13,7 +13,8 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.springframework.kafka.core.KafkaOperations;
 
-/// Sends messages and waits for the confirmation of all in-sync replicas.
+/// Publishes messages to Kafka and blocks until all in-sync replicas acknowledge them. This class
+/// is thread-safe.
 public final class MessagePublisher {
 
     private final KafkaOperations<String, byte[]> kafka;
@@ -37,7 +38,7 @@ public final class MessagePublisher {
         this.clock = clock;
     }
 
-    /// @throws MessagesNotSent if the broker did not confirm all of them in time
+    /// @throws MessagesNotSent if the broker did not acknowledge all of them in time
     public void sendAndAwait(List<Outgoing> messages) {
         var now = clock.instant();
         sendRecords(messages.stream().map(message -> codec.encode(message, now)).toList());
@@ -45,7 +46,7 @@ public final class MessagePublisher {
 
     /// Sends encoded records.
     ///
-    /// @throws MessagesNotSent if the broker did not confirm all of them in time
+    /// @throws MessagesNotSent if the broker did not acknowledge all of them in time
     public void sendRecords(List<ProducerRecord<String, byte[]>> records) {
         sendEach(records).stream()
                 .flatMap(Optional::stream)
@@ -57,7 +58,7 @@ public final class MessagePublisher {
 
     /// Sends encoded records. One that fails does not keep the others from being sent.
     ///
-    /// @return for each record, in the same order, the failure, or empty if it is confirmed
+    /// @return for each record, in the same order, the failure, or empty if it is acknowledged
     public List<Optional<Throwable>> sendEach(List<ProducerRecord<String, byte[]>> records) {
         int usedGeneration = generation.get();
         List<CompletableFuture<?>> confirmations = new ArrayList<>(records.size());
@@ -83,9 +84,9 @@ public final class MessagePublisher {
         return failures;
     }
 
-    /// An idempotent producer asks for its id only once. If its login is refused at that moment, it
+    /// An idempotent producer asks for its ID only once. If authentication fails at that moment, it
     /// never recovers, and may report nothing but timeouts. So a producer is kept only once a
-    /// record is confirmed.
+    /// record is acknowledged.
     private void keepOrReplaceProducer(int usedGeneration, List<Optional<Throwable>> failures) {
         if (failures.stream().anyMatch(Optional::isEmpty)) {
             wasAnyConfirmed = true;
@@ -106,8 +107,8 @@ public final class MessagePublisher {
                 .toList();
     }
 
-    /// @param unreachable collects the topics whose broker cannot be reached. Further records for
-    ///   them fail at once, so that each topic costs only one timeout.
+    /// @param unreachable the set that collects the topics whose broker cannot be reached. Further
+    ///   records for them fail at once, so that each topic costs only one timeout.
     private CompletableFuture<?> send(
             ProducerRecord<String, byte[]> record, Map<String, Throwable> unreachable) {
         try {

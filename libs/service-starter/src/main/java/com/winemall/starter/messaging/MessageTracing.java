@@ -16,9 +16,9 @@ import java.util.Objects;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.jspecify.annotations.Nullable;
 
-/// Carries a trace over Kafka. A record in a sampled trace gets a span for sending and another for
-/// the poll that handles it, whose children are the answers. All other records keep their
-/// `traceparent` unchanged, which costs nothing.
+/// Propagates the W3C trace context over Kafka. A record in a sampled trace gets a span for sending
+/// and another for the poll that handles it, whose children are the replies. All other records keep
+/// their `traceparent` unchanged, which costs nothing.
 public final class MessageTracing {
 
     private static final String TRACEPARENT = "traceparent";

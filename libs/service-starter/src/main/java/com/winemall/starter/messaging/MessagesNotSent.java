@@ -7,7 +7,7 @@ import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.springframework.core.NestedExceptionUtils;
 
-/// The broker did not confirm every message. Some may have been written anyway.
+/// The broker did not acknowledge every message. Some may have been written anyway.
 public class MessagesNotSent extends RuntimeException implements Outage.Classified {
 
     private static final long serialVersionUID = 1;
@@ -16,13 +16,14 @@ public class MessagesNotSent extends RuntimeException implements Outage.Classifi
         super("Kafka did not confirm all of " + count + " messages", cause);
     }
 
-    /// Returns false if the broker refused a message for good.
+    /// Returns false if the broker rejected a message permanently.
     @Override
     public boolean isOutage() {
         return !isPermanent(this);
     }
 
-    /// A refused login or a missing permission is no fault of the message, so it is an outage.
+    /// An authentication or authorisation failure is not caused by the message, so it counts as an
+    /// outage.
     static boolean isPermanent(Throwable failure) {
         return switch (NestedExceptionUtils.getMostSpecificCause(failure)) {
             case RetriableException _, AuthenticationException _, AuthorizationException _ -> false;

@@ -63,14 +63,14 @@ public class MessagingAutoConfiguration {
                 propagator.getIfAvailable(() -> Propagator.NOOP));
     }
 
-    /// Part of the liveness probe: a service whose consumer has ended, or cannot log in, has to be
-    /// restarted.
+    /// Part of the liveness probe: a service whose consumer has died or cannot authenticate has to
+    /// be restarted.
     @Bean
     HealthIndicator consumersHealthIndicator(PollConsumers consumers) {
         return consumers::health;
     }
 
-    /// Declares the dead-letter topics of this service, and all topics of the mall, because the
+    /// Declares the dead-letter topics of this service, and all topics of WineMall, because the
     /// first service to start may write to any of them.
     @Bean
     @ConditionalOnBooleanProperty(name = "winemall.messaging.create-topics", matchIfMissing = true)

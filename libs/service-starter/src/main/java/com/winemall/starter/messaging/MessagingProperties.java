@@ -7,13 +7,13 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.validation.annotation.Validated;
 
-/// How this service uses Kafka.
+/// The service's Kafka settings.
 ///
-/// @param createTopics whether missing topics are created at start
-/// @param partitions of a created topic
-/// @param replicas of a created topic
-/// @param instanceId unique among the instances and the same after a restart; lets a restarted
-///   consumer continue with its partitions at once, without a rebalance
+/// @param createTopics whether missing topics are created at startup
+/// @param partitions the partition count of new topics
+/// @param replicas the replication factor of new topics
+/// @param instanceId the ID for static group membership, unique per instance and stable across
+///   restarts, so that a restarted consumer resumes without a rebalance
 @Validated
 @ConfigurationProperties("winemall.messaging")
 public record MessagingProperties(

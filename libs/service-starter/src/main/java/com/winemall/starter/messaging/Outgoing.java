@@ -6,9 +6,9 @@ import org.jspecify.annotations.Nullable;
 
 /// A message to send.
 ///
-/// @param topic name of the topic
-/// @param id becomes `ce_id`; a message that is sent again has the same id
-/// @param traceparent the W3C trace that the message belongs to
+/// @param topic the topic name
+/// @param id the message ID (`ce_id`), which stays the same on a resend
+/// @param traceparent the W3C trace context
 public record Outgoing(String topic, String id, Message message, @Nullable String traceparent) {
 
     public static <M extends Message> Outgoing to(Topic<M> topic, String id, M message) {

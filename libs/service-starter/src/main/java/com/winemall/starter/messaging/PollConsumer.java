@@ -18,16 +18,17 @@ import org.springframework.core.retry.RetryPolicy;
 import org.springframework.core.retry.RetryTemplate;
 import org.springframework.transaction.support.TransactionOperations;
 
-/// Runs a [PollListener]: commits the database transaction, then sends the answers, then returns,
-/// so that the container commits the offsets. After a crash in between, the poll is delivered again
-/// and the listener makes the same answers again. So the answers need no outbox.
+/// Runs a [PollListener] with at-least-once delivery: commits the database transaction, sends the
+/// replies, then returns so that the container commits the offsets. After a crash in between, the
+/// poll is redelivered and the idempotent consumer produces the same replies, so replies need no
+/// transactional outbox.
 final class PollConsumer<M extends Message> implements RecordListener {
 
     private static final Logger log = LoggerFactory.getLogger(PollConsumer.class);
 
     private static final int RETRIES_MAX = 3;
 
-    /// Doubles with each retry.
+    /// The initial delay of the exponential backoff.
     private static final Duration RETRY_DELAY = Duration.ofMillis(50);
 
     private final PollListener<M> listener;
@@ -100,7 +101,7 @@ final class PollConsumer<M extends Message> implements RecordListener {
 
     /// Handles the record in the caller's transaction, without retries.
     ///
-    /// @return the answers, for the caller to send
+    /// @return the replies, for the caller to send
     List<Outgoing> handleAgain(DeadRecord letter) {
         return listener.onPoll(List.of(codec.decode(topic, letter.raw())));
     }
@@ -125,7 +126,7 @@ final class PollConsumer<M extends Message> implements RecordListener {
             decoded.forEach(alone -> handleAlone(alone, undeliverable));
         }
         // Dead letters are sent last. If an outage ends this method earlier, the whole poll is
-        // delivered again, and each delivery would otherwise write the same dead letters again.
+        // redelivered, and each delivery would otherwise write the same dead letters again.
         undeliverable.forEach(this::sendToDeadLetters);
     }
 
@@ -201,7 +202,7 @@ final class PollConsumer<M extends Message> implements RecordListener {
                 .addKeyValue("key", raw.key())
                 .addKeyValue("offset", raw.offset())
                 .setCause(record.failure())
-                .log("record sent to the dead letters");
+                .log("record sent to dead-letter topic");
     }
 
     private static boolean isWorthRetrying(Throwable failure) {
@@ -211,7 +212,7 @@ final class PollConsumer<M extends Message> implements RecordListener {
     private record Decoded<M extends Message>(
             ConsumerRecord<String, byte[]> raw, Received<M> received) {}
 
-    /// @param attempts how often the record was tried on its own, apart from its poll
+    /// @param attempts the number of times the record was tried individually, outside its batch
     private record Undeliverable(
             ConsumerRecord<String, byte[]> raw, Throwable failure, int attempts) {}
 }

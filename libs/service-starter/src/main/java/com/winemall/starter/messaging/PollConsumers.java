@@ -86,11 +86,11 @@ public final class PollConsumers implements SmartLifecycle {
         this.refusedLogins = new RefusedLogins(containers, clock);
     }
 
-    /// Gives a dead letter to the consumer that could not handle it, in the caller's transaction.
-    /// Throws whatever that consumer throws.
+    /// Redelivers a dead letter to the consumer that could not handle it, in the caller's
+    /// transaction. Throws whatever that consumer throws.
     ///
-    /// @return the consumer's answers, to be sent if the transaction commits
-    /// @throws MalformedMessage if the record is still no message of its topic
+    /// @return the consumer's replies, to be sent if the transaction commits
+    /// @throws MalformedMessage if the record still cannot be deserialised
     /// @throws IllegalStateException if the service has no such consumer any more
     public List<Outgoing> redeliver(DeadRecord letter) {
         return consumers.stream()
@@ -118,7 +118,7 @@ public final class PollConsumers implements SmartLifecycle {
         groups.leave(containers.stream().flatMap(PollConsumers::member).toList());
     }
 
-    /// Empty for a consumer without an instance id, which leaves its group by itself.
+    /// Empty for a consumer without an instance ID, which leaves its group by itself.
     private static Stream<Member> member(
             ConcurrentMessageListenerContainer<String, byte[]> container) {
         var settings = container.getContainerProperties();
@@ -162,7 +162,7 @@ public final class PollConsumers implements SmartLifecycle {
         settings.setGroupId(group);
         setOffsetCommits(settings, listener.pollMode());
         settings.setMessageListener(listener);
-        // Otherwise the consumer ends if its user or its permissions do not exist yet.
+        // Otherwise the consumer stops if its user or its ACLs do not exist yet.
         settings.setAuthExceptionRetryInterval(REFUSAL_RETRY_INTERVAL);
         settings.setListenerTaskExecutor(new SimpleAsyncTaskExecutor(listener.name() + "."));
         settings.setIdleBetweenPolls(listener.pollMode().pause().toMillis());
@@ -178,13 +178,13 @@ public final class PollConsumers implements SmartLifecycle {
         }
         var container = new ConcurrentMessageListenerContainer<>(factory, settings);
         container.setBeanName(group);
-        // Otherwise Spring appends a number to the client id.
+        // Otherwise Spring appends a number to the client ID.
         container.setAlwaysClientIdSuffix(false);
         container.setCommonErrorHandler(new PollRetries());
         return container;
     }
 
-    /// After a crash, the polls whose offsets were not committed are delivered again, which is
+    /// After a crash, the polls whose offsets were not committed are redelivered, which is
     /// harmless.
     private static void setOffsetCommits(ContainerProperties settings, PollMode mode) {
         settings.setSyncCommits(false);

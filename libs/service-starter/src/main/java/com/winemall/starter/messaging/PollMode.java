@@ -2,8 +2,8 @@ package com.winemall.starter.messaging;
 
 import java.time.Duration;
 
-/// How soon a consumer fetches new records. Each poll costs a transaction, however few records it
-/// brings.
+/// A consumer's trade-off between latency and batch size. Each poll costs a transaction, however
+/// few records it brings.
 public enum PollMode {
 
     /// For records that a customer or another service waits for.
@@ -22,7 +22,7 @@ public enum PollMode {
 
     /// How long Kafka holds a fetch while there are no records. A new record ends the wait at once,
     /// but the retry of a failed poll has to wait until the pending fetch returns. A shorter wait
-    /// would cost processor time while the shop is idle.
+    /// would cost CPU time while the shop is idle.
     Duration fetchWait() {
         return fetchWait;
     }

@@ -9,7 +9,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.kafka.listener.DefaultErrorHandler;
 import org.springframework.kafka.listener.MessageListenerContainer;
 
-/// Repeats a failed poll until the [Outage] is over.
+/// Retries a failed poll until the [Outage] is over.
 final class PollRetries extends DefaultErrorHandler {
 
     private static final Logger log = LoggerFactory.getLogger(PollRetries.class);
@@ -19,7 +19,7 @@ final class PollRetries extends DefaultErrorHandler {
     }
 
     /// Spring polls the paused consumer between the attempts. If Kafka refuses it then, the
-    /// attempts end, and the consumer would later go on behind the unhandled records.
+    /// attempts end, and the consumer would later skip the unhandled records.
     @Override
     public void handleBatch(
             Exception failure,

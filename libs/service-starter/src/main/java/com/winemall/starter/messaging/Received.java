@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /// A message that was received.
 ///
-/// @param id `ce_id`: the same in every delivery of a message
-/// @param time `ce_time`: when the message was first sent
-/// @param traceparent the W3C trace that the message belongs to
+/// @param id the message ID (`ce_id`), the same in every delivery
+/// @param time the time the message was first sent (`ce_time`)
+/// @param traceparent the W3C trace context
 public record Received<M extends Message>(
         String id, M message, Instant time, @Nullable String traceparent) {}

@@ -3,11 +3,10 @@ package com.winemall.starter.messaging;
 import java.util.List;
 import org.springframework.kafka.listener.BatchMessageListener;
 
-/// Takes the raw records of a poll. If it throws, the same poll is delivered again, without a
-/// limit.
+/// A listener for the raw records of a poll. If it throws, the poll is retried indefinitely.
 public interface RecordListener extends BatchMessageListener<String, byte[]> {
 
-    /// Unique within the service; part of the consumer group.
+    /// Returns the consumer name, which is unique within the service and part of the group ID.
     String name();
 
     List<String> topics();

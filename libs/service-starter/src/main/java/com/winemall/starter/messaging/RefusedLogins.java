@@ -7,8 +7,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.kafka.listener.MessageListenerContainer;
 
-/// Tells when Kafka has refused the consumers for so long that the service should be restarted.
-/// Retrying is enough for a user that is created late, but only a start reads a new password or
+/// Detects that Kafka authentication has failed for so long that the service should be restarted.
+/// Retrying is enough for a user that is created late, but only a restart reads a new password or
 /// certificate.
 final class RefusedLogins {
 

@@ -12,11 +12,11 @@ import org.apache.kafka.common.TopicPartition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Keeps the records that a listener has already handled and answered from reaching it again, so
-/// that reading a topic again changes nothing and sends nothing (ADR 70). Records that it has
-/// missed do reach it.
+/// Deduplicates records by offset, so that replaying a topic has no side effects (ADR 70). Records
+/// that the listener has already handled and replied to are skipped; records that it missed are
+/// delivered.
 ///
-/// Only the consumer's thread uses this class.
+/// Not thread-safe: confined to the consumer thread.
 final class ReplayFilter implements RecordListener {
 
     private static final Logger log = LoggerFactory.getLogger(ReplayFilter.class);
@@ -24,7 +24,8 @@ final class ReplayFilter implements RecordListener {
     private final RecordListener listener;
     private final Memory memory;
 
-    /// The offset after the last poll. The memory is asked only if a poll begins somewhere else.
+    /// The offset after the last poll. The offset store is queried only if a poll begins somewhere
+    /// else.
     private final Map<TopicPartition, Long> expected = new HashMap<>();
 
     private final Map<TopicPartition, List<HandledRange>> handledBefore = new HashMap<>();
@@ -68,7 +69,7 @@ final class ReplayFilter implements RecordListener {
             log.atInfo()
                     .addKeyValue("consumer", name())
                     .addKeyValue("records", poll.size() - unhandled.size())
-                    .log("records skipped because they were handled before");
+                    .log("duplicate records skipped by idempotent consumer");
         }
         if (!unhandled.isEmpty()) {
             listener.onMessage(unhandled);
@@ -81,8 +82,8 @@ final class ReplayFilter implements RecordListener {
         });
     }
 
-    /// A broker that has lost records gives their offsets to new ones. A record is therefore taken
-    /// for a handled one only if its timestamp is old enough, too.
+    /// A broker that has lost records reuses their offsets, so a record is a duplicate only if its
+    /// timestamp is also old enough.
     private boolean wasHandled(ConsumerRecord<String, byte[]> record) {
         var partition = partitionOf(record);
         var ahead =
@@ -118,7 +119,7 @@ final class ReplayFilter implements RecordListener {
         return Instant.ofEpochMilli(record.timestamp());
     }
 
-    /// What the consumers of a service have handled, on all of its instances.
+    /// The store of handled offsets, shared by all instances of a service.
     interface Memory {
 
         List<HandledRange> of(String consumer, TopicPartition partition);

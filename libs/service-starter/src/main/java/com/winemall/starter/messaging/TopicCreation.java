@@ -9,8 +9,8 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.kafka.core.KafkaAdmin;
 
-/// Creates the missing topics before the service starts. If Kafka is down or refuses the service,
-/// the start goes on, and the creation is repeated until it succeeds.
+/// Creates missing topics at startup. If Kafka is down or denies access, startup continues and the
+/// creation is retried until it succeeds.
 final class TopicCreation extends Worker implements SmartInitializingSingleton {
 
     private static final Logger log = LoggerFactory.getLogger(TopicCreation.class);
@@ -43,7 +43,7 @@ final class TopicCreation extends Worker implements SmartInitializingSingleton {
         } catch (IllegalStateException | KafkaException e) {
             log.atWarn()
                     .addKeyValue("reason", NestedExceptionUtils.getMostSpecificCause(e).toString())
-                    .log("topics not created; will be retried");
+                    .log("topic creation failed; will retry");
         }
     }
 

@@ -1,5 +1,5 @@
-/// Kafka consumers and producers: one transaction for a whole poll, answers sent after the commit
-/// and before the offsets are committed, dead letters for records that cannot be handled.
+/// Kafka producers and idempotent consumers. Each poll is one transaction, replies are sent between
+/// the database commit and the offset commit, and poison messages go to a dead-letter topic.
 @NullMarked
 package com.winemall.starter.messaging;
 

@@ -14,8 +14,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
 import org.springframework.scheduling.annotation.Scheduled;
 
-/// Measures how far each [ServerClock] is from this instance's clock. Deadlines are written by one
-/// clock and read by another, so a difference delays mails, or keeps an open release closed.
+/// Measures the clock skew between each [ServerClock] and this instance. Deadlines are written by
+/// one clock and read by another, so skew delays emails, or keeps an open release closed.
 class ClockOffsets {
 
     /// The alert `ClocksDiffer` has the same limit.
@@ -41,7 +41,7 @@ class ClockOffsets {
         }
     }
 
-    /// Returns the clocks that differed by more than is tolerated when they were last read.
+    /// Returns the clocks whose last measured skew exceeded the tolerance.
     List<ClockOffset> differing() {
         return servers.stream()
                 .filter(server -> isTooLarge(offsetOf(server)))
@@ -58,7 +58,7 @@ class ClockOffsets {
                     log.atWarn()
                             .addKeyValue("server", server.server())
                             .addKeyValue("aheadMillis", offset.toMillis())
-                            .log("clock of the server differs from this instance's");
+                            .log("clock skew detected between server and this instance");
                 }
                 offsets.put(server.server(), offset);
             } catch (DataAccessException e) {
@@ -71,8 +71,8 @@ class ClockOffsets {
         }
     }
 
-    /// Returns the smallest offset that explains the answer, so that a slow answer never looks like
-    /// a wrong clock.
+    /// Returns the smallest offset consistent with the response, so that latency is never mistaken
+    /// for clock skew.
     private Duration measure(ServerClock server) {
         var asked = clock.instant();
         var theirs = server.now().get();

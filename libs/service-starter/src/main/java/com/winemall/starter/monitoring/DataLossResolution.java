@@ -4,6 +4,8 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.Size;
 
-/// The body of a request to resolve a data loss.
+/// A request to mark a data loss as resolved.
+///
+/// @param reason why the data loss is considered resolved
 @Schema(name = "RewindResolution")
 public record DataLossResolution(@NotBlank @Size(max = 500) String reason) {}

@@ -7,14 +7,14 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.service.annotation.GetExchange;
 import org.springframework.web.service.annotation.PostExchange;
 
-/// Each service's part of `/api/databases`.
+/// The internal per-service API behind `/api/databases`.
 
 public interface DatabaseApi {
 
     @GetExchange("/database")
     DatabaseState state();
 
-    /// Answers 404 if the service has no such data loss.
+    /// Responds with 404 if the service has no such data loss.
     @PostExchange("/database/rewinds/{id}/resolution")
     DatabaseState resolve(@PathVariable UUID id, @Valid @RequestBody DataLossResolution body);
 }

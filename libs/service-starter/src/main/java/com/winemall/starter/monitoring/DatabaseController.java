@@ -9,7 +9,7 @@ import java.util.UUID;
 import org.springframework.core.env.Environment;
 import org.springframework.web.bind.annotation.RestController;
 
-/// This service's part of `/api/databases`, on its own port: the gateway has no route to it.
+/// Internal endpoints behind `/api/databases`. The gateway does not route to them.
 @RestController
 class DatabaseController implements DatabaseApi {
 

@@ -4,15 +4,19 @@ import com.winemall.starter.database.dataloss.DataLoss;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What is wrong with the database servers of one service.
+/// The health of one service's database servers.
 ///
-/// @param rewind the data loss that is open, if there is one
-/// @param differingClocks the servers whose clocks are more than two seconds from that of the
-///   instance that answers
+/// @param service the service name
+/// @param rewind the unresolved data loss, if any
+/// @param differingClocks the servers whose clocks differ from the responding instance's by more
+///   than two seconds
 public record DatabaseState(
         String service, @Nullable DataLoss rewind, List<ClockOffset> differingClocks) {
 
-    /// @param server `PostgreSQL` or `Redis`
-    /// @param aheadMillis negative if the server's clock is behind
+    /// A database server's clock skew.
+    ///
+    /// @param server the server: `PostgreSQL` or `Redis`
+    /// @param aheadMillis how far the server's clock is ahead, in milliseconds; negative if it is
+    ///   behind
     public record ClockOffset(String server, long aheadMillis) {}
 }

@@ -1,5 +1,4 @@
-/// What a service tells operators about its database servers: an open data loss, and clocks that
-/// differ.
+/// Database monitoring for operators: unresolved data loss and clock skew.
 @NullMarked
 package com.winemall.starter.monitoring;
 

@@ -14,6 +14,7 @@ import io.swagger.v3.oas.models.media.Schema;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +45,7 @@ final class LanguageSchemas implements ModelConverter {
         }
         var model = resolved == null ? null : RecordSchemas.definitionOf(resolved, context);
         if (model != null && model.getProperties() != null && hasUndeclaredFields(raw)) {
-            withFurtherLanguages(model);
+            addFurtherLanguages(model);
         }
         return resolved;
     }
@@ -58,7 +59,7 @@ final class LanguageSchemas implements ModelConverter {
 
     /// Adds an optional field for each further language beside each Korean one. They are listed,
     /// because `additionalProperties` would change the class that generators write.
-    private static Schema<?> withFurtherLanguages(Schema<?> model) {
+    private static void addFurtherLanguages(Schema<?> model) {
         var code = Language.KOREAN.code();
         var suffix = Language.KOREAN.field("");
         for (var name : List.copyOf(model.getProperties().keySet())) {
@@ -72,7 +73,6 @@ final class LanguageSchemas implements ModelConverter {
                 }
             }
         }
-        return model;
     }
 
     private static void referToTranslations(@Nullable Schema<?> holder) {
@@ -97,13 +97,16 @@ final class LanguageSchemas implements ModelConverter {
     }
 
     private static Schema<?> text() {
-        return withFurtherLanguages(
+        Schema<?> text =
                 new JsonSchema()
                         .typesItem("object")
-                        .description("A text by language.")
-                        .addProperty("en", new JsonSchema().typesItem("string"))
-                        .addProperty("ko", new JsonSchema().typesItem("string"))
-                        .addRequiredItem("en")
-                        .addRequiredItem("ko"));
+                        .description("A localised text, by language code.");
+        for (var language : Languages.all()) {
+            var name = language.locale().getDisplayLanguage(Locale.ENGLISH);
+            text.addProperty(
+                    language.code(),
+                    new JsonSchema().typesItem("string").description("The text in " + name + "."));
+        }
+        return text.addRequiredItem("en").addRequiredItem("ko");
     }
 }

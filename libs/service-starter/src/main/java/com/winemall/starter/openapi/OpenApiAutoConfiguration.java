@@ -48,9 +48,44 @@ public class OpenApiAutoConfiguration {
 
     private static final String INTRODUCTION =
             """
-            `docs/http-api.md` has the conventions and the main flows. Each operation names the \
-            roles of which its caller needs one. Every member has the role `CUSTOMER`, and no API \
-            key has it. Besides the problem codes that it names, each operation can answer %s.\
+            ## Authenticate
+
+            Sign up with `POST /api/users`, and log in to get a JWT:
+
+            ```sh
+            curl localhost:8080/api/auth/login --json '{"email":"kim@example.com","password":"a long secret"}'
+            ```
+
+            Send the response's `accessToken` as `Authorization: Bearer …`, or paste it under \
+            **Authorize**. Integrations send an API key in the same header.
+
+            ## Place an order
+
+            Pick a product ID from `GET /api/products`. `Prefer: wait` returns the saga's outcome, \
+            and `Idempotency-Key` makes a retry safe.
+
+            ```sh
+            curl localhost:8080/api/orders -H "Authorization: Bearer $token" \\
+              -H 'Prefer: wait=5' -H 'Idempotency-Key: my-first-order' \\
+              --json '{"lines":[{"productId":"'$product'","quantity":2}]}'
+            ```
+
+            The status `NOTPAYED` means that the stock is reserved until `paymentDueAt`. Pay before \
+            then; the local mall accepts this test token:
+
+            ```sh
+            curl localhost:8080/api/orders/$order/payment -H "Authorization: Bearer $token" \\
+              --json '{"method":"CARD","token":"tok_ok"}'
+            ```
+
+            ## Conventions
+
+            Amounts are integers in minor units of the shop's currency. Each operation lists its \
+            roles, and the caller needs one of them. Every member has the role `CUSTOMER`, and no \
+            API key has it. `docs/http-api.md` covers pagination, rate limits and idempotency.
+
+            Errors are RFC 9457 problem details. Besides its own problem codes, every operation \
+            can return %s.\
             """
                     .formatted(OperationDescriptions.inWords(DeclaredProblems.COMMON));
 
@@ -127,7 +162,8 @@ public class OpenApiAutoConfiguration {
         };
     }
 
-    /// Adds the access token, so that Swagger UI can send it, and the problem answer of every call.
+    /// Adds the access token, so that Swagger UI can send it, and the error response of every
+    /// operation.
     @Bean
     OpenApiCustomizer tokenAndProblems() {
         var token = new SecurityScheme().type(SecurityScheme.Type.HTTP).scheme("bearer");
@@ -187,7 +223,9 @@ public class OpenApiAutoConfiguration {
                         .toList();
         files.forEach(types::remove);
         answer.setDescription(
-                "The answer is a file instead if `Accept` is " + String.join(" or ", files) + ".");
+                "The response is a file instead if `Accept` is "
+                        + String.join(" or ", files)
+                        + ".");
     }
 
     static Stream<io.swagger.v3.oas.models.Operation> operations(OpenAPI document) {
@@ -227,18 +265,25 @@ public class OpenApiAutoConfiguration {
     private static Schema<?> problem() {
         var field =
                 of("object")
-                        .addProperty("field", of("string"))
-                        .addProperty("message", of("string"));
+                        .addProperty("field", text("The path of the invalid field."))
+                        .addProperty("message", text("What is wrong with its value."));
         return of("object")
-                .addProperty("type", of("string"))
-                .addProperty("title", of("string"))
-                .addProperty("status", of("integer"))
-                .addProperty("detail", of("string"))
-                .addProperty("instance", of("string"))
-                .addProperty("code", of("string"))
-                .addProperty("errors", of("array").items(field))
+                .description("An error response: RFC 9457 problem details.")
+                .addProperty("type", text("A URI that identifies the problem type."))
+                .addProperty("title", text("A short summary of the problem type."))
+                .addProperty("status", of("integer").description("The HTTP status code."))
+                .addProperty("detail", text("An explanation of this occurrence."))
+                .addProperty("instance", text("The request path."))
+                .addProperty("code", text("The stable, machine-readable problem code."))
+                .addProperty(
+                        "errors",
+                        of("array").items(field).description("The validation errors, by field."))
                 .addRequiredItem("status")
                 .addRequiredItem("code");
+    }
+
+    private static Schema<?> text(String description) {
+        return of("string").description(description);
     }
 
     private static Schema<?> of(String type) {

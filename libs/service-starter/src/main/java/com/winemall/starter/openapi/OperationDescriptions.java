@@ -31,9 +31,9 @@ import org.springframework.web.bind.annotation.RequestMethod;
 import org.springframework.web.method.HandlerMethod;
 import org.springframework.web.servlet.mvc.method.RequestMappingInfo;
 
-/// Adds to each operation its roles, its problem codes and its examples (ADR 101). Programs find
-/// the first two in `x-roles` and `x-problem-codes`. They are repeated in the description, because
-/// that is all that Swagger UI and generated clients show.
+/// Adds to each operation its roles, its problem codes and its examples (ADR 101). Tools find the
+/// first two in `x-roles` and `x-problem-codes`. They are repeated in the description, because that
+/// is all that Swagger UI and generated clients show.
 final class OperationDescriptions implements OpenApiCustomizer {
 
     /// Swagger UI would keep the line breaks of a text block inside a paragraph or a list's item.
@@ -80,7 +80,7 @@ final class OperationDescriptions implements OpenApiCustomizer {
         paragraphs.add(WRAPPED_LINE.matcher(text.strip()).replaceAll(" "));
         if (declared.contains(AccessRules.ANYONE)) {
             operation.setSecurity(securityOfPublic(methods));
-            paragraphs.add("**Roles:** none; the call needs no token.");
+            paragraphs.add("**Roles:** none; no authentication is required.");
         } else {
             var roles = admitted(declared);
             operation.addExtension("x-roles", roles);

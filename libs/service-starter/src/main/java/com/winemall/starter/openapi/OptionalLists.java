@@ -16,7 +16,7 @@ import org.springdoc.core.customizers.OpenApiCustomizer;
 /// openapi-generator sends a list that its program never set as `[]`, which empties the stored list
 /// or is refused. The type `null` would have the same effect, but a `PATCH` refuses that value.
 ///
-/// The lists of answers stay unmarked, so that such a client reads an absent one as empty.
+/// Response lists stay unmarked, so that such a client reads an absent one as empty.
 final class OptionalLists implements OpenApiCustomizer {
 
     @Override

@@ -19,8 +19,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Says in a record's schema which fields are required and which may be `null`. springdoc does not
-/// read that from JSpecify's annotations or from [JsonInclude], and would make every field of an
-/// answer optional.
+/// read that from JSpecify's annotations or from [JsonInclude], and would make every response field
+/// optional.
 final class RecordSchemas implements ModelConverter {
 
     @Override

@@ -1,9 +1,9 @@
 package com.winemall.starter.outbound;
 
-/// How a call of a [GuardedClient] has ended.
+/// The result of a [GuardedClient] request.
 public sealed interface CallResult {
 
-    /// @param body is cut off at the call's limit
+    /// @param body the response body, truncated at the request's limit
     @SuppressWarnings("ArrayRecordComponent") // never compared
     record Answered(int status, byte[] body) implements CallResult {}
 

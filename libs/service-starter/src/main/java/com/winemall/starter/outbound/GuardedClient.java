@@ -38,9 +38,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.http.client.InetAddressFilter;
 
-/// Calls only public addresses, and those that the operator allows. The addresses are checked in
-/// the resolver of the connections, so the check and the connection use the same answer of DNS. The
-/// target of a redirect is checked like the first address.
+/// An HTTP client with protection against server-side request forgery (SSRF). It connects only to
+/// public addresses and to the operator's allowlist. The check runs in the connection's DNS
+/// resolver, which prevents DNS rebinding, and also applies to redirect targets.
+///
+/// A blocked address, a timeout or an unreachable host is returned as a [CallResult], not thrown.
+/// This class is thread-safe.
 public final class GuardedClient implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(GuardedClient.class);
@@ -53,16 +56,14 @@ public final class GuardedClient implements AutoCloseable {
     private final boolean allowsPlainHttp;
     private final InetAddressFilter allowed;
 
-    /// These are platform threads, because a slow lookup in DNS would block the carrier of a
-    /// virtual one.
+    /// Platform threads, because a slow DNS lookup would pin the carrier of a virtual thread.
     private final ExecutorService threads;
 
     private @Nullable CloseableHttpClient http;
 
-    /// @param name of the client in logs and in the names of its threads
-    /// @param privateNetworks ranges such as `10.1.0.0/16` that may be called besides public
-    ///   addresses
-    /// @param callsMax calls that are made at once
+    /// @param name the client name in logs and thread names
+    /// @param privateNetworks the allowlist of private CIDR ranges, such as `10.1.0.0/16`
+    /// @param callsMax the maximum number of concurrent requests (bulkhead)
     public GuardedClient(String name, List<String> privateNetworks, int callsMax) {
         this.name = name;
         this.callsMax = callsMax;
@@ -77,7 +78,7 @@ public final class GuardedClient implements AutoCloseable {
                         Thread.ofPlatform().name(name + "-call-", 0).daemon().factory());
     }
 
-    /// Checks what can be known without DNS. Plain HTTP is allowed only if the operator has named
+    /// Validates a URL without a DNS lookup. Plain HTTP is allowed only if the operator has named
     /// private networks.
     public boolean allows(String url) {
         try {
@@ -150,7 +151,7 @@ public final class GuardedClient implements AutoCloseable {
             log.atInfo()
                     .addKeyValue("client", name)
                     .addKeyValue("cause", cause.getClass().getSimpleName())
-                    .log("outside host not reached");
+                    .log("outbound request failed");
             return new Hop(
                     cause instanceof AddressNotAllowed
                             ? Unanswered.ADDRESS_NOT_ALLOWED
@@ -160,8 +161,8 @@ public final class GuardedClient implements AutoCloseable {
             Thread.currentThread().interrupt();
             return new Hop(Unanswered.TIMED_OUT, null);
         } finally {
-            // This closes the connection, unless the answer was read to its end. Closing the answer
-            // would read all of it.
+            // This closes the connection, unless the response was read to its end. Closing the
+            // response would read all of it.
             request.cancel();
         }
     }
@@ -181,7 +182,7 @@ public final class GuardedClient implements AutoCloseable {
                         : null);
     }
 
-    /// The client is made for the first call, so that the service starts without it.
+    /// Initialised lazily to keep it out of startup.
     private synchronized CloseableHttpClient http() {
         if (http == null) {
             var limits =
@@ -244,11 +245,11 @@ public final class GuardedClient implements AutoCloseable {
 
     private static final class AddressNotAllowed extends UnknownHostException {}
 
-    /// @param timeout for the whole call, from the lookup in DNS to the end of the last answer
-    /// @param bodyBytesMax how much of an answer is read
+    /// @param timeout the overall timeout, from the DNS lookup to the end of the last response
+    /// @param bodyBytesMax the maximum number of response bytes to read
     /// @param redirects the statuses that are followed, with the same method and headers
     public record Limits(Duration timeout, int bodyBytesMax, Set<Integer> redirects) {}
 
-    /// @param next present for a redirect that is to be followed
+    /// @param next the redirect target to follow, if any
     private record Hop(CallResult result, @Nullable URI next) {}
 }

@@ -2,9 +2,9 @@ package com.winemall.starter.secret;
 
 import com.winemall.settings.ServiceKeys;
 
-/// Encrypts the token of a link for its way from user-service to the text of its mail. The token
-/// opens an account, and would otherwise be readable in the outbox, in Kafka, in dead letters, in
-/// the row of the mail, and in the backups of all these.
+/// Encrypts a link token in transit from user-service to the email body. The token grants access to
+/// an account, and would otherwise be readable in the outbox, in Kafka, in dead letters, in the
+/// email's row, and in the backups of all these.
 public final class LinkTokens {
 
     private final SealedSecrets secrets;
@@ -17,7 +17,7 @@ public final class LinkTokens {
         return secrets.seal(token);
     }
 
-    /// @throws IllegalStateException if it was not sealed with one of the present service keys
+    /// @throws IllegalStateException if none of the current service keys decrypts the value
     public Secret open(String sealed) {
         return secrets.open(sealed)
                 .orElseThrow(() ->

@@ -13,7 +13,8 @@ import java.text.ParseException;
 import java.util.List;
 import java.util.Optional;
 
-/// Encrypts secrets that have to be read again, with keys that are derived from the service keys.
+/// Encrypts secrets at rest (JWE with AES-256-GCM), using keys derived from the service keys.
+/// Instances are immutable and thread-safe.
 public final class SealedSecrets {
 
     private static final JWEHeader HEADER =
@@ -21,7 +22,7 @@ public final class SealedSecrets {
 
     private final List<byte[]> keys;
 
-    /// @param purpose gives each kind of secret its own keys
+    /// @param purpose the key derivation label, which gives each kind of secret its own keys
     public SealedSecrets(String purpose, ServiceKeys keys) {
         this.keys = keys.all().stream().map(key -> Sha256.of(purpose + " " + key)).toList();
     }
@@ -36,13 +37,13 @@ public final class SealedSecrets {
         }
     }
 
-    /// Returns empty if it was not sealed with one of the present service keys.
+    /// Returns empty if none of the current service keys decrypts the value.
     public Optional<Secret> open(String sealed) {
         return keys.stream().flatMap(key -> openWith(key, sealed).stream()).findFirst();
     }
 
-    /// Seals a secret with the first service key if one of the others has sealed it. Otherwise it
-    /// is returned as it is.
+    /// Supports key rotation: re-encrypts a secret with the first service key if it was encrypted
+    /// with one of the others, and otherwise returns it unchanged.
     public String withFirstKey(String sealed) {
         return openWith(keys.getFirst(), sealed).isPresent()
                 ? sealed

@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.annotation.JsonDeserialize;
 import tools.jackson.databind.deser.jdk.StringDeserializer;
 
-/// A password or token that is never printed, neither in logs nor with the record that contains it.
+/// A password or token that is redacted from logs and from the `toString` of any record that
+/// contains it.
 @Schema(type = "string", format = "password")
 public record Secret(@JsonValue @JsonDeserialize(using = StringDeserializer.class) String value) {
 

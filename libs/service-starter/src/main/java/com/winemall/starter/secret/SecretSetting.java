@@ -5,10 +5,10 @@ import com.winemall.settings.SecretRules;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;
 
-/// A secret that a service does not start without. The local mall's value is published in this
-/// repository, so it is refused everywhere else.
+/// A secret that is required at startup. The local mall's value is published in this repository, so
+/// it is refused everywhere else.
 ///
-/// @param property name of the setting
+/// @param property the property name
 /// @param localValue the local mall's value
 public record SecretSetting(String property, String localValue) {
 

@@ -18,9 +18,9 @@ import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;
 
-/// Makes and verifies signatures by [Standard Webhooks](https://www.standardwebhooks.com):
-/// HMAC-SHA256 of id, timestamp and raw body. A replayed request is valid within the tolerance, so
-/// its receiver has to recognise it.
+/// Creates and verifies signatures according to [Standard
+/// Webhooks](https://www.standardwebhooks.com): HMAC-SHA256 of id, timestamp and raw body. A
+/// replayed request is valid within the tolerance, so its receiver has to deduplicate it.
 public final class WebhookSignatures {
 
     private static final String PREFIX = "whsec_";
@@ -32,7 +32,7 @@ public final class WebhookSignatures {
     private final Clock clock;
 
     /// @param secret the sender's key: `whsec_` and the key in base64
-    /// @param tolerance largest difference between a signature's time and our clock
+    /// @param tolerance the maximum difference between a signature's timestamp and the local clock
     /// @throws InvalidSetting if the secret is missing, too short or not base64
     public WebhookSignatures(
             SecretSetting setting,
@@ -50,7 +50,7 @@ public final class WebhookSignatures {
     /// Use this constructor for a key that the sender has issued. It does not require a minimum
     /// length.
     ///
-    /// @param property name of its setting
+    /// @param property the name of the property that holds the key
     public WebhookSignatures(String property, String secret, Duration tolerance, Clock clock) {
         this.key = new SecretKeySpec(key(property, secret), ALGORITHM);
         this.tolerance = tolerance;
@@ -69,7 +69,7 @@ public final class WebhookSignatures {
         }
     }
 
-    /// @param header returns a header's value by its name in lower case
+    /// @param header a function that looks up a header by its lower-case name
     public boolean areValid(Function<String, @Nullable String> header, byte[] body) {
         return areValid(
                 header.apply("webhook-id"),
@@ -78,8 +78,8 @@ public final class WebhookSignatures {
                 body);
     }
 
-    /// @param timestamp in seconds
-    /// @param signatures several while the secret is being changed
+    /// @param timestamp the Unix time in seconds
+    /// @param signatures the signatures; several during secret rotation
     boolean areValid(
             @Nullable String id,
             @Nullable String timestamp,
@@ -104,7 +104,7 @@ public final class WebhookSignatures {
 
     /// Returns one signature for the header `webhook-signature`.
     ///
-    /// @param secret one that [#newSecret] has made
+    /// @param secret a secret created by [#newSecret]
     public static String sign(Secret secret, String id, String timestamp, byte[] body) {
         var bytes = Base64.getDecoder().decode(secret.value().substring(PREFIX.length()));
         return signature(new SecretKeySpec(bytes, ALGORITHM), id, timestamp, body);

@@ -23,9 +23,9 @@ import org.springframework.web.servlet.mvc.method.RequestMappingInfo;
 import org.springframework.web.util.pattern.PathPattern;
 import org.springframework.web.util.pattern.PathPatternParser;
 
-/// Turns the [RolesAllowed] or [PermitAll] of each controller method into a rule of the security
-/// filter, which decides before the request's body is read (ADR 101). A method without either
-/// annotation is closed to all callers.
+/// Role-based access control (RBAC). Turns the [RolesAllowed] or [PermitAll] of each controller
+/// method into a rule of the security filter, which decides before the request's body is read (ADR
+/// 101). A method without either annotation is denied by default.
 ///
 /// A role is the name of a [com.winemall.tokens.Role], `AUDITOR`, [#ANY_TOKEN] or [#SERVICE]. The
 /// last two stand alone. API keys lack the role `CUSTOMER`.
@@ -35,7 +35,7 @@ public final class AccessRules {
     public static final String ANYONE = "ANYONE";
 
     /// Jakarta's name for every authenticated caller. It includes API keys and `ACCOUNTING`, so it
-    /// is only for reading operations whose controller tells staff from the owner.
+    /// is only for read-only operations whose controller distinguishes staff from the owner.
     public static final String ANY_TOKEN = "**";
 
     /// The gateway and the services, which send one of the [com.winemall.settings.ServiceKeys].
@@ -74,7 +74,7 @@ public final class AccessRules {
                 add(route.getKey().matcher(HttpMethod.HEAD), route.getValue());
             }
         }
-        // No operation has the requests that are left for these rules, so they can only get 405.
+        // Requests that reach these rules match no operation, so they can only get 405.
         routes.forEach(route -> add(route.getKey().matcher(null), route.getValue()));
     }
 
@@ -130,7 +130,7 @@ public final class AccessRules {
 
     private record Route(RequestMethod method, PathPattern path, ParamsRequestCondition params) {
 
-        /// @param verb null for all methods
+        /// @param verb the HTTP method; null for all methods
         RequestMatcher matcher(@Nullable HttpMethod verb) {
             var paths =
                     PathPatternRequestMatcher.withDefaults().matcher(verb, path.getPatternString());

@@ -15,9 +15,10 @@ import java.util.Map;
 import java.util.Objects;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// Counts attempts for a rate limit that all instances of a service share. The window of a key
-/// begins with its first attempt, and later attempts do not extend it. The caller compares the
-/// counts with its limit. All methods join the current transaction, if there is one.
+/// A fixed-window rate limit counter, shared by all instances of a service through the database.
+/// The window of a key begins with its first attempt, and later attempts do not extend it. The
+/// caller compares the counts with its limit. All methods join the current transaction, if there is
+/// one. This class is thread-safe.
 public final class FixedWindowCounter {
 
     private final JdbcClient jdbc;
@@ -25,10 +26,10 @@ public final class FixedWindowCounter {
     private final Table table;
     private final Duration window;
 
-    /// The names in SQL. The table also needs the column `since timestamptz`.
+    /// The table and column names. The table also needs the column `since timestamptz`.
     ///
     /// @param key the primary key
-    /// @param keyType `text`, or `bytea` for keys that [#keyOf] makes
+    /// @param keyType the key's SQL type: `text`, or `bytea` for keys that [#keyOf] makes
     public record Table(String name, String key, String keyType, String count) {}
 
     /// @param remaining the time until the window ends

@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.security.oauth2.server.resource.web.BearerTokenResolver;
 
-/// Reads the token from the `Authorization` header. Unlike Spring's resolver it accepts any text,
-/// so that every invalid token gets the same answer from the decoder.
+/// Reads the bearer token from the `Authorization` header. Unlike Spring's resolver it accepts any
+/// text, so that every invalid token gets the same response from the decoder.
 public final class HeaderTokenResolver implements BearerTokenResolver {
 
     private static final String BEARER = "Bearer ";

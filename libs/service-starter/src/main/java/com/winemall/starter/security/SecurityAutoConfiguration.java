@@ -38,7 +38,8 @@ import org.springframework.security.web.firewall.HttpFirewall;
 import org.springframework.security.web.firewall.StrictHttpFirewall;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
 
-/// Makes a service a stateless resource server that answers with problem documents.
+/// Configures a service as a stateless OAuth 2.0 resource server that reports errors as problem
+/// details.
 @AutoConfiguration(
         before = {
             OAuth2ResourceServerAutoConfiguration.class,
@@ -137,8 +138,8 @@ public class SecurityAutoConfiguration {
         return firewall;
     }
 
-    /// By default the filter rethrows an [AuthenticationServiceException], and the answer would be
-    /// 500 instead of 503.
+    /// By default the filter rethrows an [AuthenticationServiceException], and the response would
+    /// be 500 instead of 503.
     private static ObjectPostProcessor<BearerTokenAuthenticationFilter> answeringFailuresWith(
             AuthenticationEntryPoint refusal) {
         var handler = new AuthenticationEntryPointFailureHandler(refusal);

@@ -31,7 +31,7 @@ final class ServicesOnly implements AuthorizationManager<RequestAuthorizationCon
             log.atWarn()
                     .addKeyValue("path", call.getRequest().getRequestURI())
                     .addKeyValue("key", key == null ? "missing" : "unknown")
-                    .log("call without a valid service key refused");
+                    .log("request rejected: missing or invalid service key");
         }
         return new AuthorizationDecision(isService);
     }

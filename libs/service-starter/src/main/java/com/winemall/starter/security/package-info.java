@@ -1,4 +1,5 @@
-/// Access tokens, validated with the public keys of user-service.
+/// Authentication with JWT access tokens, verified against user-service's public keys, and
+/// role-based authorisation.
 @NullMarked
 package com.winemall.starter.security;
 

@@ -13,8 +13,8 @@ import org.springframework.core.env.Environment;
 import tools.jackson.core.JacksonException;
 
 /// Stores the settings that order-service publishes. During an outage of the database the poll is
-/// delivered again. This consumer has no dead letters, because the next message replaces an
-/// unreadable one.
+/// redelivered. This consumer has no dead letters, because the next message replaces an unreadable
+/// one.
 class SettingsListener implements RecordListener {
 
     private static final Logger log = LoggerFactory.getLogger(SettingsListener.class);

@@ -17,9 +17,10 @@ import org.springframework.core.env.Environment;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// Keeps the last published settings in the service's database and in memory, so the service needs
-/// neither their owner nor Kafka to work or to start. Only one instance receives a change, and all
-/// instances therefore look for a newer row every second.
+/// A read model that keeps the last published settings in the service's database and in memory, so
+/// the service needs neither their owner nor Kafka to work or to start. Only one instance receives
+/// a change, and all instances therefore poll for a newer row every second. This class is
+/// thread-safe.
 public class SettingsReadModel extends LoadedAtStart implements CurrentSettings, PollingJob {
 
     private static final Logger log = LoggerFactory.getLogger(SettingsReadModel.class);
@@ -57,7 +58,7 @@ public class SettingsReadModel extends LoadedAtStart implements CurrentSettings,
     /// with the next [#refresh].
     ///
     /// @param document the JSON of [SavedSettings]
-    /// @throws tools.jackson.core.JacksonException if it is not
+    /// @throws tools.jackson.core.JacksonException if the document is malformed
     public void store(String document) {
         jdbc.sql(
                         """
@@ -71,7 +72,7 @@ public class SettingsReadModel extends LoadedAtStart implements CurrentSettings,
                 .update();
     }
 
-    /// Puts the stored document in force if it is newer. Call it outside a transaction.
+    /// Applies the stored document if it is newer. Call it outside a transaction.
     public void refresh() {
         jdbc.sql("select document from shop_settings where version > :version")
                 .param("version", get().version())
@@ -132,13 +133,13 @@ public class SettingsReadModel extends LoadedAtStart implements CurrentSettings,
         refresh();
     }
 
-    /// Starts before consumers, timers and the web server, so none of them works with initial
-    /// values that the merchant has replaced.
+    /// Starts before consumers, timers and the web server, so none of them works with defaults that
+    /// the merchant has replaced.
     @Override
     public int getPhase() {
         return Integer.MIN_VALUE;
     }
 
-    /// @param document null while the initial settings are in force
+    /// @param document the settings JSON; null while the defaults apply
     private record Known(ShopSettings settings, @Nullable String document) {}
 }

@@ -10,8 +10,8 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Hands the service's read model to gateways, which have neither a database nor Kafka. The path
-/// has no route from outside, and the document contains no secret.
+/// Serves the service's read model to gateways, which have neither a database nor Kafka. The
+/// endpoint is internal, and the document contains no secret.
 @RestController
 class SettingsReadModelController {
 
@@ -21,7 +21,7 @@ class SettingsReadModelController {
         this.readModel = readModel;
     }
 
-    /// Answers 204 unless this instance knows a version after the given one.
+    /// Responds with 204 unless this instance knows a version after the given one.
     @RolesAllowed(AccessRules.SERVICE)
     @GetMapping("/shop-settings")
     ResponseEntity<byte[]> newer(@RequestParam long after) {

@@ -12,15 +12,15 @@ import org.springframework.core.annotation.Order;
 import org.springframework.web.filter.OncePerRequestFilter;
 import org.springframework.web.util.ContentCachingRequestWrapper;
 
-/// Refuses request bodies that are too large, with or without a `Content-Length`, and those whose
-/// type is a wildcard. Spring MVC would answer the latter with status 500.
+/// Rejects request bodies that are too large, with or without a `Content-Length`, and those whose
+/// media type is a wildcard. Spring MVC would respond to the latter with status 500.
 @Order(Ordered.HIGHEST_PRECEDENCE + 10)
 public final class BodyLimit extends OncePerRequestFilter {
 
-    /// The limit of a file that is imported. The gateway grants it only to staff.
+    /// The size limit of an import file. The gateway grants it only to staff.
     public static final int FILE_BYTES_MAX = 16 * 1024 * 1024;
 
-    /// The limit of the gateway's batches. Clients cannot reach those endpoints.
+    /// The size limit of the gateway's batches. Clients cannot reach those endpoints.
     private static final int BATCH_BYTES_MAX = 2 * 1024 * 1024;
 
     private static final int BYTES_MAX = 256 * 1024;

@@ -5,7 +5,10 @@ import org.jspecify.annotations.Nullable;
 
 /// Caches an expensive value, such as a count of many rows that every open console asks for. The
 /// value is reused for twenty times as long as it took to compute, so computing it never takes more
-/// than a twentieth of a processor.
+/// than a twentieth of a CPU core.
+///
+/// This class is thread-safe. Concurrent callers wait for a single computation, which prevents a
+/// cache stampede.
 public final class CachedValue<T> {
 
     private static final int TIMES = 20;

@@ -19,15 +19,16 @@ import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.security.oauth2.jwt.Jwt;
 import org.springframework.security.oauth2.server.resource.authentication.JwtAuthenticationToken;
 
-/// The authenticated caller, from the access token. A parameter of controller methods.
+/// The authenticated principal, read from the JWT access token. Controller methods can declare it
+/// as a parameter.
 ///
-/// @param id of the member, or of the API key with which a program calls
-/// @param name recorded with what an operator does
-/// @param adult whether an agency has checked the age
-/// @param period the account can take part in the sales and campaigns that open in this period
-/// @param confirmedAt when the e-mail address was first confirmed; null if the token does not say
-/// @param mailbox an opaque value that is the same for e-mail addresses that probably reach the
-///   same mailbox; null if the token does not have it
+/// @param id the member ID, or the ID of an integration's API key
+/// @param name the name recorded with an operator's actions
+/// @param adult whether a provider has verified the caller's age
+/// @param period the period in which a sale or campaign must open for this account to take part
+/// @param confirmedAt when the email address was first confirmed; null if the token does not say
+/// @param mailbox an opaque value that is the same for email addresses that probably reach the same
+///   mailbox; null if the token does not have it
 /// @param groups the merchant's groups that the caller was in when the token was issued
 public record Caller(
         CustomerId id,
@@ -41,7 +42,7 @@ public record Caller(
         @Nullable String mailbox,
         Set<CustomerGroupId> groups) {
 
-    /// The claim with the ids of the member's groups. It is absent if there are none.
+    /// The claim with the IDs of the member's groups. It is absent if there are none.
     public static final String GROUPS_CLAIM = "groups";
 
     public Caller {
@@ -58,7 +59,7 @@ public record Caller(
         return has(Role.SUPPORT) || has(Role.ACCOUNTING);
     }
 
-    /// How a log names the member of staff who has decided something.
+    /// Returns the caller's name and ID for audit trails.
     public String nameAndId() {
         return name + " (" + id + ")";
     }
@@ -73,10 +74,10 @@ public record Caller(
         return roles.stream().anyMatch(role -> role != Role.CUSTOMER);
     }
 
-    /// For calls that are limited per person. Without this check, one person could use many
-    /// accounts with invented addresses.
+    /// Guards endpoints that have a per-person limit. Without this check, one person could use many
+    /// accounts with fake addresses.
     ///
-    /// @throws ProblemException `EMAIL_NOT_CONFIRMED`
+    /// @throws ProblemException `EMAIL_NOT_CONFIRMED` if the email address is unconfirmed
     public void requireConfirmedEmail() {
         if (!emailConfirmed) {
             throw new ProblemException(
@@ -85,15 +86,15 @@ public record Caller(
         }
     }
 
-    /// Returns the caller of the request that this thread handles. A controller uses this instead
-    /// of a parameter if it shares its interface with a client.
+    /// Returns the caller of the current request. A controller uses this instead of a parameter if
+    /// it shares its interface with a client.
     ///
     /// @throws ProblemException `UNAUTHENTICATED`
     public static Caller current() {
         return of(currentToken());
     }
 
-    /// Returns the member of staff or the API key whose request this thread handles, if any.
+    /// Returns the staff member or the API key whose request this thread handles, if any.
     public static Optional<Caller> currentStaff() {
         return SecurityContextHolder.getContext().getAuthentication()
                                 instanceof JwtAuthenticationToken it
@@ -116,7 +117,7 @@ public record Caller(
         return token.getToken();
     }
 
-    /// @param token verified
+    /// @param token a verified JWT
     public static Caller of(Jwt token) {
         var subject = Objects.requireNonNull(token.getSubject(), "access token without a subject");
         var name = token.getClaimAsString("name");
@@ -157,7 +158,7 @@ public record Caller(
 
     /// A newer user-service may issue roles that this service does not know.
     private static Set<Role> rolesOf(Jwt token) {
-        // `getClaimAsStringList` would look for a converter each time, which slows a crowd down.
+        // `getClaimAsStringList` would look for a converter each time, which is slow under load.
         List<?> names = token.getClaims().get("roles") instanceof List<?> list ? list : List.of();
         var roles = EnumSet.allOf(Role.class);
         roles.removeIf(role -> !names.contains(role.name()));

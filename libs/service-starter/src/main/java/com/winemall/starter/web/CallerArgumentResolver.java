@@ -9,8 +9,8 @@ import org.springframework.web.context.request.NativeWebRequest;
 import org.springframework.web.method.support.HandlerMethodArgumentResolver;
 import org.springframework.web.method.support.ModelAndViewContainer;
 
-/// Provides the [Caller] parameter of controller methods. In a public call it can be `@Nullable`,
-/// and is then null for a visitor who is not logged in.
+/// Provides the [Caller] parameter of controller methods. On a public endpoint it can be
+/// `@Nullable`, and is then null for an anonymous request.
 final class CallerArgumentResolver implements HandlerMethodArgumentResolver {
 
     @Override

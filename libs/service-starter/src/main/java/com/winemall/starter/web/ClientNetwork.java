@@ -4,8 +4,8 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.net.InetAddress;
 import java.util.HexFormat;
 
-/// The network a request comes from, for counting failed attempts: an IPv4 address, or the first 64
-/// bits of an IPv6 address, because one connection usually has all addresses with the same 64 bits.
+/// The client's network, used to rate-limit failed attempts: an IPv4 address or an IPv6 /64 prefix,
+/// because one subscriber usually controls a whole /64.
 public final class ClientNetwork {
 
     private static final int IPV6_NETWORK_BYTES = 8;

@@ -1,6 +1,6 @@
 package com.winemall.starter.web;
 
-/// Problem answers of all APIs.
+/// The problem types that all APIs share.
 public interface CommonProblem {
 
     Problem INVALID_REQUEST = new Problem("INVALID_REQUEST", 400, "The request is invalid");

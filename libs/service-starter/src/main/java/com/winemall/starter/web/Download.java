@@ -6,7 +6,7 @@ import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBody;
 
-/// The answer to a request for a file that the browser saves.
+/// Builds file download responses.
 public final class Download {
 
     private Download() {}

@@ -17,9 +17,9 @@ import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.http.HttpHeaders;
 
-/// Connection draining. After SIGTERM the readiness probe fails at once, but requests are still
-/// served for a while, until the load balancers have noticed. Answers close their connections
-/// meanwhile, so that the next request goes to another instance.
+/// Connection draining for graceful shutdown. After SIGTERM the readiness probe fails at once, but
+/// requests are still served for a while, until the load balancers have noticed. Responses close
+/// their connections meanwhile, so that the next request goes to another instance.
 @Order(Ordered.HIGHEST_PRECEDENCE)
 final class Drain implements Filter, SmartLifecycle {
 

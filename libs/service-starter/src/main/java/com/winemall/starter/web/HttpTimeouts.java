@@ -6,9 +6,9 @@ import java.util.concurrent.Executors;
 import org.springframework.http.client.ClientHttpRequestFactory;
 import org.springframework.http.client.JdkClientHttpRequestFactory;
 
-/// How long a call of another system may take.
+/// The timeouts of an outbound HTTP request.
 ///
-/// @param read from sending the request to the end of the answer
+/// @param read the time from sending the request to the end of the response
 public record HttpTimeouts(Duration connect, Duration read) {
 
     /// Returns a request factory with these timeouts. It uses HTTP/1.1, because the JDK's client

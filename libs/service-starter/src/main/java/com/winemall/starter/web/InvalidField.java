@@ -1,6 +1,6 @@
 package com.winemall.starter.web;
 
-/// A field or parameter that a problem answer lists under `errors`.
+/// A field or parameter that a problem response lists under `errors`.
 ///
-/// @param field path in the JSON body, or name of the parameter
+/// @param field the path in the JSON body, or the parameter name
 public record InvalidField(String field, String message) {}

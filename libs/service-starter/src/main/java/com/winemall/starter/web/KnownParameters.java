@@ -3,8 +3,8 @@ package com.winemall.starter.web;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;
 
-/// Refuses unknown query parameters. It is meant for calls whose answer would look right even if a
-/// misspelt parameter was ignored.
+/// Rejects unknown query parameters. It is meant for endpoints whose response would look right even
+/// if a misspelt parameter was ignored.
 public final class KnownParameters {
 
     private KnownParameters() {}

@@ -4,7 +4,10 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
-/// One page of a list.
+/// One page of a paginated list.
+///
+/// @param content the items on this page
+/// @param page the pagination details
 public record PageOf<T>(List<T> content, Page page) {
 
     /// Calls `totalElements` only if the total cannot be derived from this page, as it can from a
@@ -30,6 +33,11 @@ public record PageOf<T>(List<T> content, Page page) {
         return new PageOf<>(mapped, page);
     }
 
-    /// @param number from 0
+    /// Pagination details.
+    ///
+    /// @param number the zero-based page number
+    /// @param size the maximum number of items per page
+    /// @param totalElements the total number of items
+    /// @param totalPages the total number of pages
     public record Page(int number, int size, long totalElements, long totalPages) {}
 }

@@ -5,12 +5,12 @@ import jakarta.validation.constraints.Min;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// The requested page of a list: `?page=0&size=20`, or `?after=…&size=20`. With `page`, new rows
-/// move the others to later pages. With `after`, the next page neither repeats nor skips a row.
+/// The pagination parameters: `?page=0&size=20` (offset) or `?after=…&size=20` (keyset). Unlike
+/// offset pagination, keyset pagination neither repeats nor skips rows when new ones are inserted.
 ///
-/// @param page from 0; counts from `after` if that is given
-/// @param size at most 100
-/// @param after id of a row in the list; the content starts with the next row
+/// @param page the zero-based page number, counted from `after` if given; defaults to 0
+/// @param size the page size, at most 100; defaults to 20
+/// @param after the pagination cursor: the ID of the item after which the page starts
 public record Paging(
         @Min(0) @Max(100_000) Integer page,
         @Min(1) @Max(Paging.SIZE_MAX) Integer size,
@@ -29,14 +29,14 @@ public record Paging(
         return (long) page * size;
     }
 
-    /// Refuses the parameter `after`, for lists that support only `page`.
+    /// Rejects the parameter `after`, for lists that support only `page`.
     public void refuseAfter() {
         if (after != null) {
             throw ProblemException.invalid("after", "is not known to this list: use page");
         }
     }
 
-    /// The answer if `after` is not the id of a row in the list.
+    /// The response if `after` is not the ID of a row in the list.
     public static ProblemException unknownAfter() {
         return ProblemException.invalid("after", "must be the id of a row in this list");
     }

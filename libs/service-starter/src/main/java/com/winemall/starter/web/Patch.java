@@ -24,9 +24,9 @@ import tools.jackson.databind.module.SimpleDeserializers;
 import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.databind.type.ReferenceType;
 
-/// The body of a `PATCH` request (RFC 7396). A field that the record does not have is refused. The
-/// value `null` is refused, too, unless the record's component is an [Optional]. Such a component
-/// is null if the field is absent, and empty if the field is `null`.
+/// The body of a JSON Merge Patch request (RFC 7396). Unknown fields are rejected. The value `null`
+/// is rejected, too, unless the record's component is an [Optional]. Such a component is null if
+/// the field is absent, and empty if the field is `null`.
 public interface Patch {
 
     /// Makes the converter apply these rules to all records that implement this interface.
@@ -50,8 +50,8 @@ public interface Patch {
                                 .forEach(type -> mappers.put(type, mapper)));
     }
 
-    /// Refuses fields that are `null`. Jackson's own setting (`Nulls.FAIL`) cannot be used, because
-    /// it also refuses absent components of records.
+    /// Rejects fields that are `null`. Jackson's own setting (`Nulls.FAIL`) cannot be used, because
+    /// it also rejects absent components of records.
     final class RefusedNulls extends DelegatingDeserializer {
 
         private RefusedNulls(ValueDeserializer<?> record) {

@@ -1,7 +1,7 @@
 package com.winemall.starter.web;
 
-/// A kind of problem answer (RFC 9457). Each API lists its own in one place.
+/// A problem type (RFC 9457). Each API lists its own in one place.
 ///
-/// @param code what clients switch on; it never changes
-/// @param title the same in every answer of this kind; the detail says what is special about one
+/// @param code the stable, machine-readable error code
+/// @param title the summary shared by all problems of this type
 public record Problem(String code, int status, String title) {}

@@ -41,7 +41,8 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.exc.InvalidNullException;
 import tools.jackson.databind.exc.UnrecognizedPropertyException;
 
-/// Turns exceptions into problem answers. Internal errors are logged and never sent to the caller.
+/// Maps exceptions to problem details (RFC 9457). Internal errors are logged and never sent to the
+/// caller.
 @RestControllerAdvice
 class ProblemAdvice extends ResponseEntityExceptionHandler {
 
@@ -82,7 +83,7 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
         GroupCommit.Overloaded.class
     })
     ResponseEntity<Object> unavailable(Exception e, HttpServletRequest request) {
-        // Thousands of requests can fail in this way, so their stack traces are left out.
+        // Thousands of requests can fail in this way, so their stack traces are omitted.
         log.atWarn()
                 .addKeyValue("reason", NestedExceptionUtils.getMostSpecificCause(e).toString())
                 .log("request failed: database or Kafka unavailable");
@@ -158,16 +159,16 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
         };
     }
 
-    /// Returns whether the answer could not be written because the client has closed the
-    /// connection, as a page does that is left. Jackson 3 wraps that exception in one of its own,
-    /// so Spring reports it as an answer that cannot be converted.
+    /// Returns whether the response could not be written because the client has closed the
+    /// connection, for example by navigating away. Jackson 3 wraps that exception in one of its
+    /// own, so Spring reports it as a response that cannot be converted.
     private static boolean hasClientLeft(Exception e) {
         return Stream.<Throwable>iterate(e, Objects::nonNull, Throwable::getCause)
                 .anyMatch(AsyncRequestNotUsableException.class::isInstance);
     }
 
     private static @Nullable ResponseEntity<Object> noAnswer(Exception e) {
-        log.debug("the client left before it had its answer", e);
+        log.debug("client disconnected before the response was written", e);
         return null;
     }
 
@@ -177,7 +178,7 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
                 .map(error -> invalidField(error, Objects.requireNonNullElse(name, "parameter")));
     }
 
-    /// @param otherwise names what is invalid if it is not a field
+    /// @param otherwise the name to report if the error is not about a field
     private static InvalidField invalidField(MessageSourceResolvable error, String otherwise) {
         return new InvalidField(
                 error instanceof FieldError field ? field.getField() : otherwise, message(error));
@@ -196,7 +197,7 @@ class ProblemAdvice extends ResponseEntityExceptionHandler {
         return new InvalidField(path(mismatch), message);
     }
 
-    /// The answer to a request that was refused with this status.
+    /// The response to a request that was rejected with this status.
     static Problem problemFor(HttpStatusCode status) {
         return switch (status.value()) {
             case 401 -> CommonProblem.UNAUTHENTICATED;

@@ -5,9 +5,9 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/// Declares the [problems][Problem] that a controller method answers with, besides those that every
-/// operation can have. The API's description lists them, and an integration test fails if it meets
-/// any other (ADR 101).
+/// Declares the [problems][Problem] that a controller method can return, besides those that every
+/// operation can have. The OpenAPI document lists them, and an integration test fails if it
+/// receives any other (ADR 101).
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
 public @interface ProblemCodes {

@@ -11,7 +11,7 @@ import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Answers requests that the servlet container refused.
+/// Renders problem details for requests that the servlet container rejected.
 @RestController
 @RequestMapping("${server.error.path:/error}")
 class ProblemErrorController implements ErrorController {

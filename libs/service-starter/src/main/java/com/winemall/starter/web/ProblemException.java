@@ -6,8 +6,8 @@ import java.util.Map;
 import org.springframework.http.ProblemDetail;
 import tools.jackson.core.JacksonException;
 
-/// Answers the request with a problem document. For controllers; the domain returns refusals as
-/// values.
+/// An exception that is rendered as problem details (RFC 9457). Use it in controllers; domain code
+/// returns rejections as values.
 public class ProblemException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
@@ -21,9 +21,9 @@ public class ProblemException extends RuntimeException {
         this(problem, detail, Map.of());
     }
 
-    /// @param members further members of the problem document
+    /// @param members the extension members of the problem details
     public ProblemException(Problem problem, String detail, Map<String, Object> members) {
-        // The exception has no stack trace, because it is an expected answer. A crowd causes
+        // The exception has no stack trace, because it is an expected response. A flash sale causes
         // thousands of them, and their stack traces would never be read.
         super(detail, null, false, false);
         this.problem = problem;
@@ -31,12 +31,12 @@ public class ProblemException extends RuntimeException {
         this.members = new LinkedHashMap<>(members);
     }
 
-    /// The answer to a request with one invalid field or parameter.
+    /// The response to a request with one invalid field or parameter.
     public static ProblemException invalid(String field, String message) {
         return invalid(List.of(new InvalidField(field, message)));
     }
 
-    /// The answer to a request with invalid fields or parameters, all listed at once.
+    /// The response to a request with invalid fields or parameters, all listed at once.
     public static ProblemException invalid(List<InvalidField> fields) {
         return new ProblemException(
                 CommonProblem.INVALID_REQUEST,
@@ -44,17 +44,17 @@ public class ProblemException extends RuntimeException {
                 Map.of("errors", fields));
     }
 
-    /// The answer to a request whose body cannot be read as the JSON that is expected.
+    /// The response to a request whose body cannot be read as the JSON that is expected.
     public static ProblemException unreadable(JacksonException cause) {
         return invalid(List.of(ProblemAdvice.unreadable(cause)));
     }
 
-    /// The headers of the answer.
+    /// Returns the response headers.
     public Map<String, String> headers() {
         return Map.of();
     }
 
-    /// @param path of the request
+    /// @param path the request path
     public ProblemDetail document(String path) {
         var document = ProblemAnswers.document(problem, detail, path);
         members.forEach(document::setProperty);

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.Map;
 import org.springframework.http.HttpHeaders;
 
-/// Refuses a request that may be repeated after a certain time, which the header `Retry-After` and
-/// the detail say.
+/// Rejects a request that the client may retry after a delay, given in the `Retry-After` header and
+/// in the detail.
 public final class RetryLater extends ProblemException {
 
     private static final long serialVersionUID = 1;

@@ -11,9 +11,9 @@ import org.springframework.web.context.request.RequestContextHolder;
 import org.springframework.web.context.request.ServletRequestAttributes;
 import org.springframework.web.servlet.HandlerMapping;
 
-/// The log of logins, refusals and changes of who can log in. Its lines have one logger, so that an
-/// operator can keep them apart, and say where the request came from. They must contain nothing
-/// that the caller has typed.
+/// The security audit log: logins, denied requests and access changes. Entries use a dedicated
+/// logger, so that operators can route them separately, and include the request's origin. They must
+/// never contain user input.
 public final class SecurityLog {
 
     private static final Logger log = LoggerFactory.getLogger(SecurityLog.class);
@@ -23,7 +23,7 @@ public final class SecurityLog {
 
     private SecurityLog() {}
 
-    /// Begins a line about a member.
+    /// Starts a log entry about a member.
     public static LoggingEventBuilder about(CustomerId member) {
         var line = log.atInfo().addKeyValue("customerId", member);
         return RequestContextHolder.getRequestAttributes()
@@ -32,7 +32,8 @@ public final class SecurityLog {
                 : line;
     }
 
-    /// Logs the answer if it refuses the caller's credentials or rights, or makes the caller wait.
+    /// Logs the response if it is an authentication failure, an authorisation failure or a rate
+    /// limit.
     static void answered(HttpServletRequest request, Problem problem) {
         if (!REFUSALS.contains(problem.status())) {
             return;
@@ -46,7 +47,7 @@ public final class SecurityLog {
                 .log("request refused");
     }
 
-    /// The path itself may contain an e-mail address or a coupon's code. Roles are checked before
+    /// The path itself may contain an email address or a coupon's code. Roles are checked before
     /// the route is known, and then only the beginning of the path is returned.
     private static String routeOf(HttpServletRequest request) {
         var route = request.getAttribute(HandlerMapping.BEST_MATCHING_PATTERN_ATTRIBUTE);

@@ -5,11 +5,12 @@ import java.time.Instant;
 import java.util.Map;
 import org.springframework.http.HttpHeaders;
 
-/// Refuses a call that needs a recent login, with the challenge of RFC 9470. Such calls open a
-/// lasting way into the shop or redirect its money, which a stolen token must not be enough for.
+/// Step-up authentication (RFC 9470): rejects a request that needs a recent login. It protects
+/// endpoints that grant persistent access or redirect payments, for which a stolen token must not
+/// be enough.
 public final class StepUpRequired extends ProblemException {
 
-    /// The claim that says when the token's login began. A refresh does not change it.
+    /// The claim with the session's authentication time. A refresh does not change it.
     public static final String AUTH_TIME_CLAIM = "auth_time";
 
     private static final long serialVersionUID = 1;
@@ -22,9 +23,10 @@ public final class StepUpRequired extends ProblemException {
                         .formatted(MAX_AGE.toMinutes()));
     }
 
-    /// Checks the login of the request that this thread handles.
+    /// Checks the login of the current request.
     ///
-    /// @throws StepUpRequired if it is more than five minutes old, or the token belongs to no login
+    /// @throws StepUpRequired if it is more than five minutes old, or the token belongs to no
+    ///   session
     public static void check(Instant now) {
         var loggedInAt = Caller.currentToken().getClaimAsInstant(AUTH_TIME_CLAIM);
         if (loggedInAt == null || loggedInAt.plus(MAX_AGE).isBefore(now)) {

@@ -4,9 +4,9 @@ import org.springframework.http.MediaType;
 import org.springframework.http.converter.json.JacksonJsonHttpMessageConverter;
 import tools.jackson.databind.DeserializationFeature;
 
-/// The body of a request that moves money or bottles. A field that the record, or a record within
-/// it, does not have is refused. If a misspelt `quantity` were ignored, the call would succeed and
-/// do something else than its caller meant.
+/// Marks a request body that moves money or stock. Unknown fields are rejected, including in nested
+/// records. If a misspelt `quantity` were ignored, the request would succeed with an unintended
+/// effect.
 public interface StrictBody {
 
     /// Makes the converter apply this rule to all records that implement this interface.

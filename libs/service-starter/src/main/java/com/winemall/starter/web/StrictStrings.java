@@ -12,9 +12,9 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.databind.type.LogicalType;
 
-/// Refuses JSON numbers and booleans where a string is expected, and strings that PostgreSQL cannot
-/// store: those with U+0000 or an unpaired surrogate. Trims the others and composes their letters
-/// (NFC), so that they are counted, compared and stored in one form. [Secret] stays as it was
+/// Rejects JSON numbers and booleans where a string is expected, and strings that PostgreSQL cannot
+/// store: those with U+0000 or an unpaired surrogate. Trims the others and normalises them to
+/// Unicode NFC, so that they are counted, compared and stored in one form. [Secret] stays as it was
 /// typed.
 final class StrictStrings implements JsonMapperBuilderCustomizer {
 

@@ -4,8 +4,8 @@ import com.winemall.contracts.LocalizedText;
 import com.winemall.settings.Languages;
 import java.util.Map;
 
-/// A text of the merchant in a request body. The API requires `en` and `ko`, and accepts the shop's
-/// other languages beside them. Each implementation sets its own limit for the length.
+/// A localised merchant text in a request body. The API requires `en` and `ko`, and accepts the
+/// shop's other languages beside them. Each implementation sets its own length limit.
 public interface TextForm {
 
     String en();

@@ -16,7 +16,7 @@ import org.springframework.http.converter.json.JacksonJsonHttpMessageConverter;
 import org.springframework.web.method.support.HandlerMethodArgumentResolver;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
-/// Problem answers, the limit of request bodies, and the [Caller] of controllers.
+/// Configures problem details, the request body size limit and the [Caller] argument.
 @AutoConfiguration(before = ErrorMvcAutoConfiguration.class)
 @EnableConfigurationProperties(WebAutoConfiguration.WebProperties.class)
 @Import({

@@ -1,4 +1,4 @@
-/// HTTP in all services: problem answers, paging, and the caller's identity.
+/// The shared web layer: problem details, pagination and the authenticated caller.
 @NullMarked
 package com.winemall.starter.web;
 

@@ -8,10 +8,11 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.validation.annotation.Validated;
 
-/// @param endpoint instead of the region's own: a VPC endpoint, or the simulator
-/// @param accessKey without it, credentials come from AWS's default chain: environment, profile, or
-///   the role of the pod, container or instance
-/// @param configurationSet reports deliveries, bounces and complaints
+/// @param endpoint the endpoint override: a VPC endpoint or the simulator
+/// @param accessKey the AWS access key; without it, credentials come from AWS's default chain:
+///   environment, profile, or the role of the pod, container or instance
+/// @param configurationSet the SES configuration set that reports deliveries, bounces and
+///   complaints
 @Validated
 @ConfigurationProperties("winemall.mail.ses")
 record SesSettings(

@@ -11,7 +11,7 @@ import org.eclipse.angus.mail.smtp.SMTPSendFailedException;
 
 /// A reply with which a server has refused a mail, so that the mail was certainly not sent.
 ///
-/// @param code from 400 to 599
+/// @param code the SMTP reply code, from 400 to 599
 /// @param reply the whole reply, beginning with its code
 record SmtpRefusal(Step step, int code, String reply) {
 

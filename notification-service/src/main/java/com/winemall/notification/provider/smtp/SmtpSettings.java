@@ -6,9 +6,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
-/// @param host of the mail server; if it is set, mails are sent by SMTP
-/// @param security by default `TLS` on port 465, and `STARTTLS` on any other
-/// @param username empty if the server needs no login
+/// @param host the SMTP host; setting it enables SMTP
+/// @param security the transport security; by default `TLS` on port 465, and `STARTTLS` on any
+///   other
+/// @param username the SMTP username; empty if the server needs no login
 /// @param sslBundle the name of one of Spring's SSL bundles, for a server whose CA the JVM does not
 ///   know
 @ConfigurationProperties("winemall.mail.smtp")

@@ -25,13 +25,13 @@ import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/// Keeps replies whose saga does not exist yet. Normally that cannot happen, because commands are
-/// sent only after the commit. After a restore of the database, however, Kafka may deliver a reply
-/// before the event that starts its saga again. Retrying such a reply would block the replies to
-/// other sagas.
+/// Parks out-of-order replies whose saga does not exist yet. Commands are sent only after the
+/// commit, so this normally cannot happen. After a database restore, however, Kafka may deliver a
+/// reply before the event that restarts its saga. Retrying it in place would cause head-of-line
+/// blocking for other sagas.
 ///
-/// The replies are stored, and sent to their topic again once their sagas exist. Replies that have
-/// waited too long are also sent again, and then become dead letters.
+/// A parked reply is republished once its saga exists. An expired one is also republished, and then
+/// dead-lettered.
 @Component
 public class EarlyReplies implements PollingJob {
 
@@ -51,7 +51,7 @@ public class EarlyReplies implements PollingJob {
         this.clock = clock;
     }
 
-    /// A reply that is stored already is ignored.
+    /// Parks the replies, ignoring duplicates.
     ///
     /// @throws IllegalStateException if one of them is too old
     public void keep(Collection<Received<SagaReply>> replies) {
@@ -95,13 +95,13 @@ public class EarlyReplies implements PollingJob {
         return "exists (select from early_reply)";
     }
 
-    /// Sends before the commit: after a crash in between, the replies are sent twice, which is
-    /// harmless.
+    /// Sends before the commit (at-least-once delivery). A crash in between causes harmless
+    /// duplicates.
     @Override
     public int handleDue(int max) {
         var replies = takeOut(clock.instant().minus(AGE_MAX), max);
         if (!replies.isEmpty()) {
-            log.atInfo().addKeyValue("replies", replies.size()).log("early replies sent again");
+            log.atInfo().addKeyValue("replies", replies.size()).log("early replies republished");
             publisher.sendRecords(replies);
         }
         return replies.size();

@@ -80,7 +80,7 @@ class JdbcSagaQueries implements SagaQueries {
 
     private static final Pattern ID = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
 
-    /// The end of an order's id, as customers see it.
+    /// The order number that customers see: the suffix of the order ID.
     private static final Pattern NUMBER = Pattern.compile("[0-9a-f]{4}[ -]?[0-9a-f]{4}");
 
     private static final String SELECT =

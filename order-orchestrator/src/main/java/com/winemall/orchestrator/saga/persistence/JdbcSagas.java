@@ -55,7 +55,7 @@ class JdbcSagas implements Sagas {
         this.archive = archive;
     }
 
-    /// The same statement looks into the archive, so a new order costs no further one.
+    /// The same statement checks the archive, which saves new orders a round trip.
     @Override
     public Map<OrderId, Saga> lock(Set<OrderId> orders) {
         Map<OrderId, Saga> locked = new HashMap<>();

@@ -13,9 +13,8 @@ import java.util.List;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
-/// Removes sagas that ended long ago from `saga` and `saga_log`, which therefore do not grow with
-/// the years. One row of each stays in `archived_saga`, from which the saga is restored if a
-/// message about its order arrives (ADR 70).
+/// Archives old finished sagas to keep `saga` and `saga_log` bounded. Each leaves one row in
+/// `archived_saga`, from which it is restored if a message for its order arrives (ADR 70).
 @Repository
 class SagaArchive implements RetentionPolicyProvider {
 

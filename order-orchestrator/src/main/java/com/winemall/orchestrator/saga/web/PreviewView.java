@@ -15,9 +15,16 @@ import com.winemall.orchestrator.saga.SagaState;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The result that an action would have.
+/// The result of a dry run of an operator action on a saga.
 ///
-/// @param sends the messages that would be sent at once
+/// @param orderId the order ID
+/// @param action the previewed action
+/// @param state the resulting saga state
+/// @param version the saga's version
+/// @param paused whether the saga would be paused
+/// @param pendingCommand the command that would be pending
+/// @param reason the cancellation reason, if any
+/// @param sends the messages that would be sent immediately
 /// @param undoesThen the steps that would be compensated after that
 record PreviewView(
         OrderId orderId,
@@ -53,6 +60,12 @@ record PreviewView(
                         .toList();
     }
 
+    /// A Kafka message that a saga would send.
+    ///
+    /// @param topic the destination topic
+    /// @param messageId the message ID
+    /// @param messageType the message type
+    /// @param message the message payload
     record MessageView(String topic, String messageId, String messageType, Message message) {
 
         static MessageView of(Message message) {

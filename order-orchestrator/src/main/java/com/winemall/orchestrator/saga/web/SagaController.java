@@ -37,7 +37,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Operators find out why an order does not proceed, and retry, cancel, pause or resume its saga.
+/// Operator endpoints to diagnose a stuck order, and to retry, cancel, pause or resume its saga.
 @RestController
 @RequestMapping("/api/sagas")
 class SagaController {
@@ -64,15 +64,16 @@ class SagaController {
         this.clock = clock;
     }
 
+    /// @param state the saga state to filter by
+    /// @param stuck true to return only stuck sagas
+    /// @param reason the cancellation reason to filter by
+    /// @param q an order ID or its last eight characters, a customer or product ID, a coupon code,
+    ///   or part of a product name or cancellation reason
     @Operation(
-            summary = "Search the sagas",
+            summary = "List sagas",
             description =
                     """
-                    The newest saga comes first, and those that ended more than 90 days ago are not
-                    listed. `q` is an order's id or its last eight characters, a customer's or a
-                    product's id, a coupon code, or a part of a wine's name or of the reason for a
-                    cancellation. A line has `left`, its remaining quantity, once some of its
-                    bottles were cancelled or refunded.
+                    Returns sagas, newest first, excluding those that ended more than 90 days ago.
                     """)
     @RolesAllowed("ADMIN")
     @GetMapping
@@ -102,8 +103,11 @@ class SagaController {
 
     /// What is under way, and how orders ended in the last hour.
     @Operation(
-            summary = "Count the open sagas, and those that have just ended",
-            description = "The sagas that ended are counted for each minute of the last hour.")
+            summary = "Retrieve saga counts",
+            description =
+                    """
+                    Counts open sagas by state, and ended sagas per minute for the last hour.
+                    """)
     @RolesAllowed("ADMIN")
     @GetMapping("/summary")
     SagaSummary summary() {
@@ -111,12 +115,13 @@ class SagaController {
         return SagaSummary.of(queries.openSagas(now), endedSagas.lastHour(now));
     }
 
+    /// @param orderId the order ID
     @Operation(
-            summary = "Get the saga of an order, with its log",
+            summary = "Retrieve a saga",
             description =
                     """
-                    The messages of the log follow `docs/asyncapi.yaml`. After 90 days, the log has
-                    only the entries of the timeline.
+                    Returns an order's saga and its log. See `docs/asyncapi.yaml` for the message
+                    formats. After 90 days, the log retains only timeline entries.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes("404 ORDER_NOT_FOUND")
@@ -126,13 +131,16 @@ class SagaController {
     }
 
     /// What an action would do now.
+    ///
+    /// @param orderId the order ID
+    /// @param action the action to preview
+    /// @param reason the operator's reason for the action
     @Operation(
-            summary = "See what an action would do to a saga",
+            summary = "Preview a saga action",
             description =
                     """
-                    Nothing changes. The answer has the state after `RETRY`, `CANCEL`, `PAUSE` or
-                    `RESUME`, the messages that the action `sends`, and the steps that it
-                    `undoesThen`.
+                    Performs a dry run. Returns the resulting state, the messages to be sent
+                    (`sends`) and the steps to be compensated (`undoesThen`).
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes({"404 ORDER_NOT_FOUND", "409 WRONG_STATUS"})
@@ -153,12 +161,14 @@ class SagaController {
         return PreviewView.of(action, decision);
     }
 
+    /// @param orderId the order ID
     @Operation(
-            summary = "Cancel an order at its saga",
+            summary = "Cancel a saga",
             description =
                     """
-                    The customer gets `message`. `GET /api/sagas/{orderId}/preview` shows the effect
-                    beforehand. `WRONG_STATUS` has the saga's `state`.
+                    Cancels the order and shows `message` to the customer. Preview the effect with
+                    `GET /api/sagas/{orderId}/preview`. A `WRONG_STATUS` error includes the saga's
+                    `state`.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes({"404 ORDER_NOT_FOUND", "409 WRONG_STATUS"})
@@ -169,12 +179,14 @@ class SagaController {
         return handle(caller, orderId, OperatorAction.CANCEL, reason.reason(), reason.message());
     }
 
+    /// @param orderId the order ID
     @Operation(
-            summary = "Send the pending command of a saga again",
+            summary = "Retry a saga step",
             description =
                     """
-                    `GET /api/sagas/{orderId}/preview` shows the effect beforehand. `WRONG_STATUS`
-                    has the saga's `state`.
+                    Resends the pending command. Preview the effect with `GET
+                    /api/sagas/{orderId}/preview`. A `WRONG_STATUS` error includes the saga's
+                    `state`.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes({"404 ORDER_NOT_FOUND", "409 WRONG_STATUS"})
@@ -187,12 +199,13 @@ class SagaController {
         return handle(caller, orderId, OperatorAction.RETRY, reasonOf(note), null);
     }
 
+    /// @param orderId the order ID
     @Operation(
             summary = "Pause a saga",
             description =
                     """
-                    `GET /api/sagas/{orderId}/preview` shows the effect beforehand. `WRONG_STATUS`
-                    has the saga's `state`.
+                    Preview the effect with `GET /api/sagas/{orderId}/preview`. A `WRONG_STATUS`
+                    error includes the saga's `state`.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes({"404 ORDER_NOT_FOUND", "409 WRONG_STATUS"})
@@ -205,12 +218,13 @@ class SagaController {
         return handle(caller, orderId, OperatorAction.PAUSE, reasonOf(note), null);
     }
 
+    /// @param orderId the order ID
     @Operation(
             summary = "Resume a saga",
             description =
                     """
-                    `GET /api/sagas/{orderId}/preview` shows the effect beforehand. `WRONG_STATUS`
-                    has the saga's `state`.
+                    Preview the effect with `GET /api/sagas/{orderId}/preview`. A `WRONG_STATUS`
+                    error includes the saga's `state`.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes({"404 ORDER_NOT_FOUND", "409 WRONG_STATUS"})
@@ -284,11 +298,16 @@ class SagaController {
         return new ProblemException(SagaProblem.WRONG_STATUS, detail, Map.of("state", state));
     }
 
-    /// @param reason for colleagues, in the saga's log
-    /// @param message for the customer, on the order's page and in the mail
+    /// A request to cancel an order's saga.
+    ///
+    /// @param reason the internal reason, recorded in the saga log
+    /// @param message the message to the customer, shown on the order page and in the email
     record Reason(
             @NotBlank @Size(max = 500) String reason, @Nullable @Size(max = 500) String message)
             implements StrictBody {}
 
+    /// An operator's note on a saga action.
+    ///
+    /// @param reason the internal reason, recorded in the saga log
     record Note(@Nullable @Size(max = 500) String reason) {}
 }

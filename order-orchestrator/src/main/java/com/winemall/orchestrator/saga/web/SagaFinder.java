@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import org.springframework.stereotype.Component;
 
-/// Finds the saga of an order. A client may ask for it before the order's first event has arrived
-/// here, so the saga of a new order is looked for again, for three seconds in all.
+/// Finds an order's saga. A request may arrive before the order's first event (eventual
+/// consistency), so the lookup for a new order is retried for up to three seconds.
 @Component
 class SagaFinder {
 
@@ -39,7 +39,7 @@ class SagaFinder {
         return found;
     }
 
-    /// A UUID of version 7 starts with its time in milliseconds.
+    /// A UUIDv7 starts with its timestamp in milliseconds.
     private boolean isNew(OrderId id) {
         var value = id.value();
         return value.version() == TIME_BASED

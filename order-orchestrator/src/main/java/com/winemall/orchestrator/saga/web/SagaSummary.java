@@ -7,8 +7,10 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/// @param open sagas that have not ended, by state
-/// @param minutes of the last hour, with the sagas that ended in each
+/// The counts of open and recently ended sagas.
+///
+/// @param open the open sagas, by state
+/// @param minutes the sagas that ended in each minute of the last hour
 record SagaSummary(List<Open> open, List<Minute> minutes) {
 
     static SagaSummary of(List<Group> groups, List<Minute> minutes) {
@@ -26,5 +28,10 @@ record SagaSummary(List<Open> open, List<Minute> minutes) {
         return new SagaSummary(List.copyOf(open.values()), minutes);
     }
 
+    /// The open sagas in one state.
+    ///
+    /// @param state the saga state
+    /// @param sagas the number of sagas in this state
+    /// @param stuck how many of them are stuck
     record Open(SagaState state, long sagas, long stuck) {}
 }

@@ -23,8 +23,25 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// @param since when the saga began to wait
-/// @param log absent in lists
+/// An order's saga.
+///
+/// @param orderId the order ID
+/// @param customerId the customer ID
+/// @param state the current state
+/// @param version the version, which increases as the saga changes
+/// @param definitionVersion the version of the saga definition that this saga follows
+/// @param lines the order lines
+/// @param pendingCommand the command awaiting a reply, if any
+/// @param since when the current wait began
+/// @param dueAt when the saga's next timeout is due
+/// @param stuckReason why the saga is stuck, if it is
+/// @param reason the cancellation reason, if any
+/// @param couponProblem why the coupon was rejected, if it was
+/// @param shortages the lines that could not be reserved
+/// @param paused whether an operator has paused the saga
+/// @param createdAt the creation time
+/// @param updatedAt the time of the last update
+/// @param log the saga log; absent in lists
 record SagaView(
         OrderId orderId,
         CustomerId customerId,
@@ -74,9 +91,13 @@ record SagaView(
                 log == null ? null : log.stream().map(LogView::of).toList());
     }
 
-    /// @param title absent until stock is reserved
-    /// @param left how much of the quantity remains; absent unless bottles of the order were
-    ///   cancelled or refunded
+    /// An order line in a saga.
+    ///
+    /// @param productId the product ID
+    /// @param quantity the number of units ordered
+    /// @param title the product title; absent until stock is reserved
+    /// @param left the remaining quantity; absent unless part of the order was cancelled or
+    ///   refunded
     @Schema(name = "SagaLine")
     record LineView(
             ProductId productId,
@@ -110,6 +131,12 @@ record SagaView(
         }
     }
 
+    /// An order line that could not be reserved.
+    ///
+    /// @param productId the product ID
+    /// @param title the product title; absent if the product does not exist
+    /// @param requested the number of units ordered
+    /// @param available the number of units available at the time
     @Schema(name = "Shortage")
     record ShortageView(
             ProductId productId,
@@ -127,7 +154,10 @@ record SagaView(
         }
     }
 
-    /// @param messageType the class of the entry's message
+    /// A saga log entry.
+    ///
+    /// @param entry the stored entry
+    /// @param messageType the type of `message`
     record LogView(@JsonUnwrapped LogEntry entry, @Nullable String messageType) {
 
         static LogView of(LogEntry entry) {

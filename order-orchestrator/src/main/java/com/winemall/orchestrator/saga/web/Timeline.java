@@ -60,8 +60,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// The log of a saga as entries for its customer. Commands, resends and stale replies are left out,
-/// and nothing is told twice. An entry tells what happened; the order says what is due now.
+/// Projects the saga log onto the customer's order timeline, omitting commands, retries, stale
+/// replies and duplicates. Entries are history; the order itself has the amount due now.
 final class Timeline {
 
     private final Saga saga;
@@ -71,10 +71,10 @@ final class Timeline {
     /// The time of the log entry that is being turned into an entry.
     private Instant now = Instant.EPOCH;
 
-    /// What the customer paid and has not got back, in minor units.
+    /// The amount paid net of refunds, in minor units.
     private long paid;
 
-    /// Whether staff have recorded money, so that no bank authorises or refunds anything.
+    /// Whether staff recorded an offline payment, which no bank authorises or refunds.
     private boolean isOffline;
 
     private final Set<Long> toldMoney = new HashSet<>();
@@ -230,8 +230,8 @@ final class Timeline {
                             CancelReason.PAYMENT_TIMEOUT,
                             entry(TimelineCode.PAYMENT_TIMED_OUT, it.dueAt()));
             case OrderCancelRequested request -> cancelRequested(request.reason());
-            // order-service repeats this event until the stock is reduced, so each version is shown
-            // only once.
+            // order-service resends this event until the stock is reduced, so deduplicate by
+            // version.
             case OrderReduced it -> {
                 if (toldReductions.add(it.version()) && !it.removed().isEmpty()) {
                     partiallyCancelled(it);
@@ -279,7 +279,7 @@ final class Timeline {
             case OrderDelivered _ -> tell(TimelineCode.DELIVERED);
             case OrderRefunded it -> {
                 paid -= it.amount();
-                // Refunds are told apart by version, because two of them can have the same amount.
+                // Deduplicate by version, because two refunds can have the same amount.
                 if (toldRefunds.add(it.version())) {
                     entries.add(
                             entry(
@@ -311,7 +311,7 @@ final class Timeline {
         }
     }
 
-    /// Entries are told apart by version, because the same amount can arrive twice.
+    /// Deduplicates by version, because the same amount can arrive twice.
     private void moneyRecorded(OrderEvent.MoneyRecorded money) {
         isOffline = true;
         if (!toldMoney.add(money.version())) {

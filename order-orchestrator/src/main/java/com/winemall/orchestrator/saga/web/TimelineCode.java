@@ -89,10 +89,9 @@ enum TimelineCode {
         this.fields = List.of(fields);
     }
 
-    /// Names the values, and leaves out those that are null.
+    /// Maps field names to values, omitting nulls.
     ///
-    /// @param values one for each field. A field that may be null comes after those of the
-    ///   sentence.
+    /// @param values one value per field. Nullable fields follow those that the sentence uses
     Map<String, Object> data(@Nullable Object... values) {
         if (values.length != fields.size()) {
             throw new IllegalArgumentException(this + " takes the values " + fields);

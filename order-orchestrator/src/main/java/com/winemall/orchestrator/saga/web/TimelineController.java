@@ -38,17 +38,17 @@ class TimelineController {
         this.settings = settings;
     }
 
+    /// @param id the order ID
+    /// @param language the language of `detail`, if the shop offers it; falls back to the user's
+    ///   language or `Accept-Language`
     @Operation(
-            summary = "Get the timeline of an order",
+            summary = "Retrieve an order's timeline",
             description =
                     """
-                    A customer can read only the timelines of their own orders. The `code` of an
-                    entry says what happened, and its `data` has the values of that time, such as
-                    `{"amount": 55000}` for `PAYMENT_CAPTURED`. Amounts are in minor units. The order
-                    says what is due now.
-
-                    `detail` is the entry as a sentence. It is in `language` if the shop offers that,
-                    and otherwise in the member's language or in that of `Accept-Language`.
+                    Customers can access only their own orders. Each entry has a `code` and a `data`
+                    snapshot, such as `{"amount": 55000}` for `PAYMENT_CAPTURED`. Amounts are in
+                    minor units; retrieve the order for the amount currently due. `detail` is a
+                    localised description of the entry.
                     """)
     @RolesAllowed(AccessRules.ANY_TOKEN)
     @ProblemCodes("404 ORDER_NOT_FOUND")

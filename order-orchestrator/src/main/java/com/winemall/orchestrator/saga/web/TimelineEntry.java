@@ -5,15 +5,20 @@ import java.time.Instant;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Something that happened to an order.
+/// An event in an order's timeline.
 ///
-/// @param data the values at that time, under the names that its code lists
-/// @param step the part of the order it is about
+/// @param at when the event occurred
+/// @param code the event type
+/// @param data the values at the time of the event; the keys depend on `code`
+/// @param step the order processing step that the event belongs to
+/// @param outcome the step's outcome
+/// @param reason the cancellation reason, if any
 /// @param detail what happened and why, in the customer's language
-/// @param amount that of `data`, in minor units. Unlike the order's, it never changes.
-/// @param bottles those of `data`, which were reserved
-/// @param superseded true for a shipment that staff have since corrected or withdrawn, whose
-///   tracking numbers are wrong; else absent
+/// @param amount the amount from `data`, in minor units of the shop's currency. Unlike the order
+///   total, it never changes
+/// @param bottles the number of bottles reserved, from `data`
+/// @param superseded true for a shipment that staff later corrected or withdrew, whose tracking
+///   numbers are obsolete; otherwise absent
 record TimelineEntry(
         Instant at,
         TimelineCode code,

@@ -43,7 +43,7 @@ record TimelineTexts(Language language, ZoneId zone, ShopCurrency currency) {
         return WineTitles.withLocalSize(text.in(language), language);
     }
 
-    /// Writes won as the pages do, which show these sentences among their own.
+    /// Formats Korean won as the storefront does, because these texts appear next to its own.
     String money(long amount) {
         return currency.currency().getCurrencyCode().equals("KRW")
                 ? sentence("won", amount)

@@ -160,11 +160,8 @@ class TimelineIT {
                         told(
                                 "MONEY",
                                 "DONE",
-                                "We received 30,000 won. 25,000 won is still to pay."),
-                        told(
-                                "MONEY",
-                                "DONE",
-                                "We received 30,000 won. We will give 5,000 won back to you."));
+                                "We received 30,000 won. The balance due is 25,000 won."),
+                        told("MONEY", "DONE", "We received 30,000 won. We will refund 5,000 won."));
         get(id, TestTokens.customer(customer))
                 .expectBody()
                 .jsonPath("$[?(@.code == 'PAY_BY_TRANSFER_CHOSEN')].data")
@@ -194,7 +191,7 @@ class TimelineIT {
         assertThat(timeline(order, 9))
                 .containsExactly(
                         PLACED,
-                        told("CHECK_STOCK", "DONE", "2 bottles are set aside for you."),
+                        told("CHECK_STOCK", "DONE", "2 bottles are reserved for you."),
                         told("APPLY_COUPON", "DONE", "Your coupon saves you 5,000 won."),
                         PAYMENT_REQUESTED,
                         AUTHORIZED,
@@ -269,7 +266,7 @@ class TimelineIT {
                         told(
                                 "DELIVERY",
                                 "ENDED",
-                                "We had marked the parcel as delivered by mistake. It is still on its way."),
+                                "We marked your parcel as delivered by mistake. It is still on its way."),
                         told(
                                 "WITHDRAWAL",
                                 "WAITING",
@@ -361,10 +358,10 @@ class TimelineIT {
                         told(
                                 "PICKUP",
                                 "WAITING",
-                                "Your wine is ready at WineMall Seoul. Collect it by "
+                                "Your wine is ready at WineMall Seoul. Pick it up by "
                                         + time(collectBy)
                                         + "."),
-                        told("PICKUP", "DONE", "Collected. Enjoy your wine!"));
+                        told("PICKUP", "DONE", "Picked up. Enjoy your wine!"));
     }
 
     @Test
@@ -383,7 +380,7 @@ class TimelineIT {
                                 "ORDER",
                                 "REFUSED",
                                 "OVERDUE",
-                                "You did not collect the wine in time. Next, we will refund your payment."));
+                                "Your order was not picked up in time. We will refund your payment."));
     }
 
     @Test
@@ -406,7 +403,7 @@ class TimelineIT {
                         ended(
                                 "ORDER",
                                 "CUSTOMER_REQUEST",
-                                "You cancelled the order. Next, we will refund your payment."),
+                                "You cancelled the order. We will refund your payment."),
                         STOCK_RELEASED,
                         COUPON_RETURNED,
                         over(
@@ -431,7 +428,7 @@ class TimelineIT {
                         ended(
                                 "ORDER",
                                 "CUSTOMER_REQUEST",
-                                "You cancelled the order. Next, we will release the wine."));
+                                "You cancelled the order. Your reservation will be released."));
     }
 
     @Test
@@ -448,7 +445,7 @@ class TimelineIT {
                         ended(
                                 "PAYMENT",
                                 "STOCK_LOST",
-                                "Your payment arrived too late: the wine was no longer reserved. Next, we will refund it."),
+                                "Your payment arrived after your reservation expired. We will refund it."),
                         STOCK_RELEASED,
                         over(
                                 "STOCK_LOST",
@@ -468,7 +465,7 @@ class TimelineIT {
                         ended(
                                 "ORDER",
                                 "OVERDUE",
-                                "Your payment could not be completed because your bank's authorisation had expired. You will not be charged for this order. Next, we will release the wine."));
+                                "Your payment could not be completed because your bank's authorisation had expired. You will not be charged for this order. Your reservation will be released."));
     }
 
     @Test
@@ -523,7 +520,7 @@ class TimelineIT {
                         ended(
                                 "APPLY_COUPON",
                                 "COUPON_REJECTED",
-                                why + " Next, we will release the wine."),
+                                why + " Your reservation will be released."),
                         STOCK_RELEASED,
                         over(
                                 "COUPON_REJECTED",
@@ -549,7 +546,7 @@ class TimelineIT {
                         told(
                                 "CHECK_STOCK",
                                 "DONE",
-                                "It is your turn. 2 bottles are set aside for you."),
+                                "Your wine is now available. 2 bottles are reserved for you."),
                         PAYMENT_REQUESTED);
     }
 
@@ -571,7 +568,7 @@ class TimelineIT {
                                 "PAYMENT_TIMEOUT",
                                 "The payment deadline was "
                                         + time(timedOut.dueAt())
-                                        + ". You will not be charged for this order. Next, we will release the wine."),
+                                        + ". You will not be charged for this order. Your reservation will be released."),
                         COUPON_RETURNED,
                         STOCK_RELEASED,
                         over(
@@ -610,7 +607,7 @@ class TimelineIT {
                         ended(
                                 "ORDER",
                                 "CUSTOMER_REQUEST",
-                                "You cancelled the order. Next, we will release the wine."),
+                                "You cancelled the order. Your reservation will be released."),
                         STOCK_RELEASED,
                         over(
                                 "CUSTOMER_REQUEST",
@@ -621,7 +618,7 @@ class TimelineIT {
                         ended(
                                 "ORDER",
                                 "OPERATOR",
-                                "We had to cancel the order. We are sorry. Next, we will release the wine."));
+                                "We had to cancel the order. We are sorry. Your reservation will be released."));
     }
 
     @Test
@@ -851,7 +848,7 @@ class TimelineIT {
         return told(
                 "CHECK_STOCK",
                 "WAITING",
-                "There are not enough bottles of Almaviva. You joined the queue as number %d. When it is your turn, we will reserve the wine and email you. If your turn has not come by %s, the order will be cancelled."
+                "Almaviva is on backorder. You joined the waitlist at number %d. When it is your turn, we will reserve the wine and email you. If it is not available by %s, your order will be cancelled."
                         .formatted(position, time(order.waitUntil())));
     }
 

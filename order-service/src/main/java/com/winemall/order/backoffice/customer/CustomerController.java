@@ -31,15 +31,14 @@ class CustomerController {
         this.members = members;
     }
 
-    /// Finds customers by the phone number or the recipient of a delivery. Accounts have no phone
-    /// number; user-service finds them by name and e-mail address.
+    /// Searches deliveries because accounts have no phone number. user-service handles searches by
+    /// account name and email address.
     @Operation(
-            summary = "Search for customers by the details of a delivery",
+            summary = "Search customers by delivery details",
             description =
                     """
-                    At most 20 customers are found by a part of the recipient's name, or by the
-                    phone number, of which the last 4 to 8 digits are compared. The answer is 503
-                    while user-service is down.
+                    Returns up to 20 customers that match part of a recipient's name, or the last 4
+                    to 8 digits of a phone number. Returns 503 if user-service is unavailable.
                     """)
     @RolesAllowed("SUPPORT")
     @GetMapping
@@ -62,15 +61,16 @@ class CustomerController {
                 .toList();
     }
 
+    /// @param id the customer ID
     @Operation(
-            summary = "List the sale events that a customer took part in",
+            summary = "List a customer's sale activity",
             description =
                     """
-                    The answer has the last 20 sale events and allocations of the customer, with the
-                    shop's last three sale events. `result` is a refusal of an entry, `WAITING`,
-                    `LEFT` or `NOT_SERVED`, and in a ballot `LOT_ENTERED`, `LOT_WITHDRAWN` or
-                    `LOT_EXCLUDED`. The wines of one offer are added up. Refusals are listed once
-                    each, until 30 days after the event.
+                    Returns the customer's last 20 sales, including allocations, and the shop's last
+                    three sales. `result` is a rejection reason, `WAITING`, `LEFT` or `NOT_SERVED`,
+                    or for a ballot `LOT_ENTERED`, `LOT_WITHDRAWN` or `LOT_EXCLUDED`. Quantities are
+                    summed across a sale's wines. Each rejection is listed once, and retained for 30
+                    days after the sale.
                     """)
     @RolesAllowed("SUPPORT")
     @GetMapping("/{id}/events")
@@ -78,10 +78,18 @@ class CustomerController {
         return participations.of(new CustomerId(id));
     }
 
+    /// The customer search parameters.
+    ///
+    /// @param q a phone number, or part of a recipient's name
     record CustomerSearch(@NotBlank @Size(max = 200) String q) {}
 
-    /// @param recipient the recipient of the newest delivery that matches; the phone number is from
-    ///   the same delivery
+    /// A customer found by delivery details.
+    ///
+    /// @param id the customer ID
+    /// @param name the customer's name
+    /// @param email the customer's email address
+    /// @param recipient the recipient of the most recent matching delivery
+    /// @param phone the phone number of the most recent matching delivery
     record FoundCustomer(
             CustomerId id, String name, String email, String recipient, String phone) {}
 }

@@ -38,9 +38,12 @@ class CustomerDirectoryController {
     }
 
     @Operation(
-            summary = "List the customers with what they have spent",
+            summary = "List customers",
             description =
-                    "`sort` is `NEWEST` by default. The answer is 503 while user-service is down.")
+                    """
+                    Returns customers with their spending, newest first by default. Returns 503 if
+                    user-service is unavailable.
+                    """)
     @RolesAllowed("SUPPORT")
     @GetMapping("/directory")
     PageOf<ListedCustomer> customerDirectory(
@@ -62,12 +65,13 @@ class CustomerDirectoryController {
         return PageOf.of(rows(page, authorization), paging, matches.total());
     }
 
+    /// @param id the customer ID
     @Operation(
-            summary = "Get what a customer has spent",
+            summary = "Retrieve a customer's spending",
             description =
                     """
-                    `spent` is what the customer has paid, less refunds and chargebacks. Test
-                    payments do not count once the shop is live.
+                    Returns the customer's payments less refunds and chargebacks. Test payments are
+                    excluded once the shop is live.
                     """)
     @RolesAllowed("SUPPORT")
     @GetMapping("/{id}/spending")
@@ -98,6 +102,11 @@ class CustomerDirectoryController {
                 .toList();
     }
 
+    /// The customer directory filters.
+    ///
+    /// @param group the customer group ID to filter by
+    /// @param only the account category to filter by
+    /// @param sort the sort order; defaults to `NEWEST`
     record CustomerFilter(@Nullable UUID group, @Nullable Only only, @Nullable Sort sort) {}
 
     enum Sort {
@@ -107,10 +116,18 @@ class CustomerDirectoryController {
         LAST_ORDER
     }
 
+    /// A customer directory entry.
+    ///
+    /// @param account the customer's account
+    /// @param spending the customer's purchase totals
     record ListedCustomer(MemberDirectory.Account account, Spending spending) {}
 
-    /// @param spent in minor units, less refunds and chargebacks
-    /// @param lastOrderAt absent if the customer has bought nothing
+    /// A customer's purchase totals.
+    ///
+    /// @param spent the amount paid, less refunds and chargebacks, in minor units of the shop's
+    ///   currency
+    /// @param orders the number of paid orders
+    /// @param lastOrderAt the time of the most recent purchase; absent if there is none
     record Spending(long spent, int orders, @Nullable Instant lastOrderAt) {
 
         static Spending of(@Nullable Buyer buyer) {

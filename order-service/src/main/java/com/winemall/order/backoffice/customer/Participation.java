@@ -6,17 +6,20 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What one customer did in an offer, and what came of it.
+/// A customer's activity in a sale, and its outcome.
 ///
-/// @param quantity the units of all wines of the offer
-/// @param calledOff the merchant's message, if the sale was cancelled
-/// @param attempts oldest first; without those that became an order
-/// @param orders oldest first
-/// @param share absent unless it is an allocation
-/// @param wished units beyond the limit or the share
-/// @param granted how many of the requested units were granted; their orders are included in
-///   `orders`
-/// @param isOver whether the sale no longer sells or grants units automatically
+/// @param eventId the sale ID
+/// @param name the sale name
+/// @param quantity the total units in the sale, across all wines
+/// @param opensAt when the sale opens
+/// @param endsAt when the sale ends
+/// @param isOver whether the sale has stopped selling and automatically granting units
+/// @param calledOff the merchant's cancellation message; present only after cancellation
+/// @param attempts the entry attempts that did not result in an order, oldest first
+/// @param orders the customer's orders in the sale, oldest first
+/// @param share the customer's share; allocations only
+/// @param wished the units requested beyond the purchase limit or share
+/// @param granted the requested units that were granted; their orders are included in `orders`
 record Participation(
         SaleId eventId,
         String name,
@@ -31,9 +34,14 @@ record Participation(
         int wished,
         int granted) {
 
-    /// @param position the customer's position on the waitlist now, or at the time when the
-    ///   waitlist ended without serving the customer
-    /// @param lastSoldAt for `SOLD_OUT`: when the last unit before this attempt was taken
+    /// An entry attempt that did not result in an order.
+    ///
+    /// @param result the outcome. `LEFT` means that the customer left the waitlist, and
+    ///   `NOT_SERVED` that the waitlist ended or too few units could become available
+    /// @param at the time of the attempt
+    /// @param position the current waitlist position, or the final position if the customer was not
+    ///   served
+    /// @param lastSoldAt when the last unit before this attempt was sold; `SOLD_OUT` only
     record Attempt(
             Result result, Instant at, @Nullable Integer position, @Nullable Instant lastSoldAt) {}
 
@@ -55,6 +63,10 @@ record Participation(
         LOT_EXCLUDED
     }
 
-    /// @param removed whether staff took the customer off the list
+    /// The allocation share offered to a customer.
+    ///
+    /// @param quantity the units offered
+    /// @param declined whether the customer declined the offer
+    /// @param removed whether staff removed the customer from the list
     record OfferedShare(int quantity, boolean declined, boolean removed) {}
 }

@@ -196,7 +196,7 @@ record OrderSheets(OrderFile selection, Orders orders, StaffWorkbook file) {
         }
     }
 
-    /// @param line null for the delivery
+    /// @param line the line item, or null for the delivery charge
     private void line(Order order, @Nullable LineItem line, long gross, long vat)
             throws IOException {
         file.row(

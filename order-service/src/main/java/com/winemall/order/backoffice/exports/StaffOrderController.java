@@ -52,28 +52,26 @@ class StaffOrderController {
         this.settings = settings;
     }
 
-    /// OpenAPI allows only one operation for each method and path, so this method shares its
+    /// OpenAPI allows only one operation per HTTP method and path, so this method shares its
     /// operation with [OrderController#own].
+    ///
+    /// @param newestFirst whether to sort newest first; requires `scope=all`
     @Operation(
             operationId = "orderList",
             tags = "Order",
-            summary = "List the customer's orders, or search all orders",
+            summary = "List orders",
             description =
                     """
-                    A member gets their own orders, newest first.
+                    Returns the caller's orders, newest first.
 
-                    With `scope=all`, which is only for staff and API keys, the list has all
-                    customers' orders with their `customerId`, oldest first. `newestFirst=true`
-                    reverses it. `q` is the id of an order, a customer, a product or an event, a
-                    coupon code, a tracking number, or a part of a wine's name. An order's number,
-                    which is the last eight characters of its id, and a tracking number are found
-                    with any separators, and also inside a longer text. `from` and `until` are the
-                    first and last day in the shop's zone.
+                    Staff and API keys can set `scope=all` to search all customers' orders. These
+                    results include `customerId`, and are sorted oldest first unless
+                    `newestFirst=true`. `q` matches order numbers (the last eight characters of the
+                    ID) and tracking numbers regardless of separators, even within longer text.
 
-                    With `scope=all` and `Accept: text/csv`, the answer is a file of all matching
-                    orders. With the media type of `.xlsx`, it is a workbook with a sheet of the
-                    orders and a sheet of their lines. Requests for files refuse `newestFirst` and
-                    unknown parameters.
+                    To export all matching orders, combine `scope=all` with `Accept: text/csv`, or
+                    with the `.xlsx` media type for a workbook of orders and line items. Exports
+                    reject `newestFirst` and unknown parameters.
                     """)
     @RolesAllowed({"CELLAR", "SUPPORT", "ACCOUNTING"})
     @GetMapping(produces = MediaType.APPLICATION_JSON_VALUE)
@@ -146,8 +144,15 @@ class StaffOrderController {
                 : orders.find(new OrderId(paging.after())).orElseThrow(Paging::unknownAfter).id();
     }
 
-    /// @param from the first day on which the orders were placed, in the shop's zone
-    /// @param until the last day on which the orders were placed
+    /// The order search filters.
+    ///
+    /// @param status the order status to filter by
+    /// @param refunded true for only the orders fully refunded after shipment or pick-up, false to
+    ///   exclude them
+    /// @param q the search text: an order number, an order, customer, product or sale ID, a coupon
+    ///   code, a tracking number, or part of a wine's name
+    /// @param from the earliest order date (inclusive), in the shop's time zone
+    /// @param until the latest order date (inclusive), in the shop's time zone
     record Filter(
             @Nullable OrderStatus status,
             @Nullable Boolean refunded,

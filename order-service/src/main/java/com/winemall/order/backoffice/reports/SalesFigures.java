@@ -3,16 +3,19 @@ package com.winemall.order.backoffice.reports;
 import com.winemall.order.backoffice.statement.Booking;
 import java.util.List;
 
-/// The sums of one row of a report. Amounts are in minor units.
+/// The totals of one sales report row.
 ///
-/// @param orders that were paid, less those whose payment was corrected
-/// @param units bottles or cases that were paid, less those that were refunded
-/// @param bottles the same, with a case counted by its pack size
-/// @param discounts what coupons and refunds of an amount have taken off the price of those units
-/// @param returned by refunds and chargebacks, also of payments before the period
-/// @param gross paid less returned
-/// @param vat that `gross` includes
-/// @param net `gross` less `vat`
+/// @param orders the number of paid orders, less those whose payment was corrected
+/// @param units the bottles or cases paid for, less those refunded
+/// @param bottles the net units in bottles, counting each case by its pack size
+/// @param discounts the price reductions from coupons and amount-only refunds, in minor units of
+///   the shop's currency
+/// @param paid the payments received, in minor units of the shop's currency
+/// @param returned the refunds and chargebacks, including those of earlier payments, in minor units
+///   of the shop's currency
+/// @param gross the payments less refunds and chargebacks, in minor units of the shop's currency
+/// @param vat the VAT included in `gross`, in minor units of the shop's currency
+/// @param net the gross amount less VAT, in minor units of the shop's currency
 record SalesFigures(
         long orders,
         long units,

@@ -13,17 +13,23 @@ import java.time.LocalDate;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What was sold in a period. Money counts on the day that it moved, as in the statement, so
-/// `total.gross` is the statement's total. The lists have the highest `gross` first.
+/// A sales report for a period. Amounts count on the transaction date, so the gross total matches
+/// the payment statement. Rankings are sorted by gross amount, highest first.
 ///
-/// @param from absent only if a sale was asked for without a period, and has no bookings
-/// @param sale the offer that was asked for
-/// @param delivery what the orders paid for delivery; with `wines` and `other` it makes the total
-/// @param other money that no line of an order explains, such as a late charge of another amount
-/// @param outsideSales the orders from the shelf; with `sales` they make the total
-/// @param ways each payment method that has bookings
-/// @param days each day of the period
-/// @param counts how many rows each list would have without a limit
+/// @param from the first day of the period; absent if a sale without transactions was requested
+///   without a period
+/// @param until the last day of the period; absent whenever `from` is
+/// @param sale the sale that the report is filtered by, if any
+/// @param total the totals for the period
+/// @param wines the sales by wine
+/// @param delivery the delivery charges, which add up to the total with `wines` and `other`
+/// @param other the amounts that match no line item, such as a late charge for a different amount
+/// @param customers the sales by customer
+/// @param sales the revenue by release, ballot or allocation
+/// @param outsideSales the catalogue orders, which add up to the total with `sales`
+/// @param ways the sales by payment method, for methods with transactions
+/// @param days the sales for each day of the period
+/// @param counts the row counts before the limit is applied
 record SalesReport(
         @Nullable LocalDate from,
         @Nullable LocalDate until,
@@ -39,8 +45,14 @@ record SalesReport(
         List<DaySales> days,
         ReportCounts counts) {
 
-    /// @param title in all languages, for the workbook
-    /// @param sku the merchant's own number, as it is now
+    /// The sales of one wine.
+    ///
+    /// @param productId the product ID
+    /// @param name the wine's English name
+    /// @param nameKo the wine's Korean name
+    /// @param title the wine's name in all languages, for the workbook
+    /// @param sku the wine's current SKU
+    /// @param figures the sales totals
     record WineSales(
             ProductId productId,
             String name,
@@ -50,23 +62,49 @@ record SalesReport(
             SalesFigures figures)
             implements Titled {}
 
-    /// @param name absent for a former customer, and so is `email`
+    /// The sales to one customer.
+    ///
+    /// @param customerId the customer ID
+    /// @param name the customer's name; absent if the account was deleted
+    /// @param email the customer's email address; absent if the account was deleted
+    /// @param figures the sales totals
     record CustomerSales(
             CustomerId customerId,
             @Nullable String name,
             @Nullable String email,
             SalesFigures figures) {}
 
+    /// The sales for one payment method.
+    ///
+    /// @param way the payment method: online (`PROVIDER`), at pick-up, or by bank transfer
+    /// @param figures the sales totals
     @Schema(name = "WaySales")
     record PaymentMethodSales(PaymentMethod way, SalesFigures figures) {}
 
+    /// The revenue of one release, ballot or allocation.
+    ///
+    /// @param sale the sale that earned the revenue
+    /// @param figures the sales totals
     record SaleEarnings(ReportedSale sale, SalesFigures figures) {}
 
-    /// @param allocation false for a release and for a ballot
+    /// A sale referenced by a report.
+    ///
+    /// @param eventId the sale ID
+    /// @param name the sale name
+    /// @param allocation true for an allocation, false for a release or ballot
     record ReportedSale(SaleId eventId, String name, boolean allocation) {}
 
-    /// @param startsAt the day's first moment in the shop's zone
+    /// The sales of one day.
+    ///
+    /// @param day the date, in the shop's time zone
+    /// @param startsAt the start of the day, in the shop's time zone
+    /// @param figures the sales totals
     record DaySales(LocalDate day, Instant startsAt, SalesFigures figures) {}
 
+    /// The row counts of a sales report before the limit is applied.
+    ///
+    /// @param wines the number of wines
+    /// @param customers the number of customers
+    /// @param sales the number of releases, ballots and allocations
     record ReportCounts(int wines, int customers, int sales) {}
 }

@@ -47,17 +47,16 @@ class SalesReportController {
         this.settings = settings;
     }
 
-    /// @param limit the most rows of each list
+    /// @param limit the maximum number of rows per list
     @Operation(
-            summary = "Report what was sold, by wine, customer, release and day",
+            summary = "Retrieve the sales report",
             description =
                     """
-                    All figures count as the payment statement does. The period is at most a year.
-                    `eventId` keeps only the orders of a release or an allocation, and then the
-                    period may be left out. Each list is cut to the `limit` rows with the highest
-                    `gross`. The limit is 100 by default, and at most 10,000. A former customer has
-                    no `name`. With the media type of `.xlsx`, the answer is a workbook with all
-                    rows.
+                    Reports sales by wine, customer, sale and day for up to a year, on the same
+                    basis as the payment statement. The period is optional when filtering by
+                    `eventId`. Each list is truncated to the `limit` rows with the highest `gross`.
+                    Deleted customers have no `name`. Request the `.xlsx` media type to export all
+                    rows as a workbook.
                     """)
     @RolesAllowed({"SUPPORT", "ACCOUNTING"})
     @GetMapping(path = PATH, produces = MediaType.APPLICATION_JSON_VALUE)
@@ -118,9 +117,11 @@ class SalesReportController {
                 null, null, sale, movements.ledger(new DateRange(null, null), id));
     }
 
-    /// @param from the first day, in the shop's zone
-    /// @param until the last day
-    /// @param eventId only the orders of this offer
+    /// The sales report filters.
+    ///
+    /// @param from the first day of the period, in the shop's time zone
+    /// @param until the last day of the period, in the shop's time zone
+    /// @param eventId the sale ID to filter by
     @ParameterObject
     record SalesFilter(
             @Nullable @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) LocalDate from,

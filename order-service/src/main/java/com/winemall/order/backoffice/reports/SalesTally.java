@@ -36,7 +36,7 @@ final class SalesTally {
     /// The title of each wine in its latest booking.
     final Map<ProductId, LocalizedText> titles = new HashMap<>();
 
-    /// @param zone in which a day ends
+    /// @param zone the time zone that defines day boundaries
     SalesTally(ZoneId zone) {
         this.zone = zone;
     }

@@ -55,7 +55,7 @@ class ShippedBottles {
         this.mode = mode;
     }
 
-    /// @param days have a beginning and an end
+    /// @param days the date range, bounded at both ends
     /// @param home the country of the parcels whose orders have no address
     List<Row> on(DateRange days, String home) {
         return jdbc.sql(BY_COUNTRY_AND_WINE)

@@ -8,13 +8,17 @@ import java.time.LocalDate;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What a return of VAT and a declaration of excise duty need. Money counts on the day that it
-/// moved, as in the statement, and wine on the day that it was shipped. The lists are sorted by the
-/// code of the country. A pick-up, and an order without an address, count for the shop's country.
-/// So does the money of a parcel abroad that has the shop's own rate.
+/// The figures for a VAT return and an excise declaration, sorted by country code. Amounts count on
+/// the transaction date, and volumes on the shipping date. Pick-ups and orders without an address
+/// count towards the shop's country, as does revenue from international orders taxed at the shop's
+/// rate.
 ///
-/// @param total of all `rates`, which is also the statement's total
-/// @param wines the rows that `shipments` add up, for the workbook
+/// @param from the first day of the period, in the shop's time zone
+/// @param until the last day of the period, in the shop's time zone
+/// @param total the total across all rates, which matches the payment statement
+/// @param rates the amounts by country and VAT rate
+/// @param shipments the shipped volumes by country
+/// @param wines the volumes by wine, for the workbook
 record VatReport(
         LocalDate from,
         LocalDate until,
@@ -23,7 +27,11 @@ record VatReport(
         List<CountryShipments> shipments,
         @JsonIgnore List<WineShipments> wines) {
 
-    /// All three are in minor units.
+    /// An amount broken down into net and VAT.
+    ///
+    /// @param net the amount excluding VAT, in minor units of the shop's currency
+    /// @param vat the VAT amount, in minor units of the shop's currency
+    /// @param gross the amount including VAT, in minor units of the shop's currency
     record VatAmounts(long net, long vat, long gross) {
 
         static final VatAmounts ZERO = new VatAmounts(0, 0, 0);
@@ -33,11 +41,21 @@ record VatReport(
         }
     }
 
-    /// @param vatPercent absent for the orders for which the merchant had named no rate
-    /// @param export whether the orders are free of VAT as exports
+    /// The revenue for one country and VAT rate.
+    ///
+    /// @param country the ISO 3166-1 alpha-2 country code
+    /// @param vatPercent the VAT rate as a percentage; absent for orders placed without a
+    ///   configured rate
+    /// @param export whether the orders are VAT-exempt exports
+    /// @param amounts the net, VAT and gross amounts
     record VatAtRate(
             String country, @Nullable BigDecimal vatPercent, boolean export, VatAmounts amounts) {}
 
+    /// The volume shipped to one country.
+    ///
+    /// @param country the ISO 3166-1 alpha-2 country code
+    /// @param sent the volume shipped in the period, including replacements
+    /// @param refunded the shipped volume that was refunded in the period; not deducted from `sent`
     record CountryShipments(String country, ShippedVolume sent, ShippedVolume refunded) {}
 
     record WineShipments(
@@ -47,9 +65,12 @@ record VatReport(
             ShippedVolume sent,
             ShippedVolume refunded) {}
 
-    /// @param bottles with a case counted by its pack size
-    /// @param bottlesWithoutSize those of them that `litres` lacks, because the catalogue does not
-    ///   have their wine
+    /// A volume of wine.
+    ///
+    /// @param bottles the number of bottles, counting each case by its pack size
+    /// @param litres the volume in litres
+    /// @param bottlesWithoutSize the bottles excluded from `litres` because their wine is not in
+    ///   the catalogue
     record ShippedVolume(long bottles, BigDecimal litres, long bottlesWithoutSize) {
 
         static ShippedVolume of(long bottles, @Nullable Integer bottleMl) {

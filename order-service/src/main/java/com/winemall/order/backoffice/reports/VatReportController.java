@@ -40,19 +40,21 @@ class VatReportController {
         this.settings = settings;
     }
 
+    /// @param from the first day of the period, in the shop's time zone
+    /// @param until the last day of the period, in the shop's time zone
     @Operation(
-            summary = "Report net and VAT by country and rate, and the litres sent to each country",
+            summary = "Retrieve the VAT report",
             description =
                     """
-                    The period is at most a year, and usually a quarter. `rates` count money on the
-                    day that it moved, as the payment statement does. A pick-up counts for the
-                    shop's country, and so does a parcel abroad that has the shop's rate. A row
-                    without `vatPercent` has the orders for which no rate was set.
+                    Reports net revenue and VAT by country and rate, and the litres shipped to each
+                    country, for up to a year (typically a quarter). As in the payment statement,
+                    amounts count on the transaction date. Pick-ups, and international orders taxed
+                    at the shop's rate, count towards the shop's country. A row without `vatPercent`
+                    covers orders with no configured rate.
 
-                    In `shipments`, `sent` has what was shipped on these days, including
-                    replacements. `refunded` has what was refunded on these days after it had been
-                    shipped, and is not deducted from `sent`. With the media type of `.xlsx`, the
-                    answer is a workbook that also has the litres of each wine.
+                    In `shipments`, `sent` includes replacements. `refunded` is the shipped volume
+                    refunded in the period, and is not deducted from `sent`. Request the `.xlsx`
+                    media type for a workbook that also lists litres by wine.
                     """)
     @RolesAllowed({"SUPPORT", "ACCOUNTING"})
     @GetMapping(path = PATH, produces = MediaType.APPLICATION_JSON_VALUE)
@@ -64,6 +66,8 @@ class VatReportController {
         return reports.of(from, until, days, movements.ledger(days, null));
     }
 
+    /// @param from the first day of the period, in the shop's time zone
+    /// @param until the last day of the period, in the shop's time zone
     @RolesAllowed({"SUPPORT", "ACCOUNTING"})
     @GetMapping(path = PATH, produces = XlsxWriter.TYPE)
     ResponseEntity<StreamingResponseBody> workbook(

@@ -11,7 +11,7 @@ import java.util.Objects;
 
 /// An amount of money, divided among the things that it is for. Amounts are in minor units.
 ///
-/// @param shares in the order of the order's lines; none of them is empty
+/// @param shares the non-empty shares, in line item order
 public record AmountBreakdown(Map<Subject, Share> shares) {
 
     static final AmountBreakdown NONE = new AmountBreakdown(Map.of());
@@ -113,7 +113,7 @@ public record AmountBreakdown(Map<Subject, Share> shares) {
         OTHER
     }
 
-    /// @param units bottles or cases; 0 for what is no wine, and for a refund of an amount
+    /// @param units the number of bottles or cases; 0 for non-wine lines and amount-only refunds
     public record Share(int units, long amount) {
 
         static final Share EMPTY = new Share(0, 0);

@@ -15,8 +15,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param saleId the release or allocation of the order, if it has one
 /// @param reference the provider's own id of the payment
-/// @param country that the order was going to at the time; null for pick-up, and without an address
-/// @param vatPercent null if the merchant had named no rate, and then the VAT is 0
+/// @param country the destination country at the time; null for pick-ups and orders without an
+///   address
+/// @param vatPercent the VAT rate, or null if none was configured, in which case the VAT is 0
 /// @param hasZoneVat whether the VAT is that of a delivery zone, and not the shop's own
 /// @param isExport whether the order is free of VAT because it is exported; its rate is then 0
 /// @param lines the difference between what the shop had kept for each wine before, and after
@@ -90,8 +91,8 @@ public record Booking(
         }
     }
 
-    /// @param vat may be a minor unit although the amount is 0, because the VAT of an order is
-    ///   rounded as a whole, and another line's refund can move that rounding
+    /// @param vat the VAT in minor units. It can be one minor unit for a zero amount, because VAT
+    ///   is rounded per order and another line's refund can shift the rounding
     public record Line(AmountBreakdown.Subject subject, int units, long amount, long vat) {
 
         public long bottles() {

@@ -12,7 +12,7 @@ public final class IncludedVat {
     private long grossSoFar;
     private long vatSoFar;
 
-    /// @param percent of the net price; null counts as 0
+    /// @param percent the VAT rate as a percentage of the net price; null counts as 0
     public IncludedVat(@Nullable BigDecimal percent) {
         this.percent = percent;
     }

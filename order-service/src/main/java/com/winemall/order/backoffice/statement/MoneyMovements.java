@@ -168,8 +168,8 @@ public class MoneyMovements {
         this.mode = mode;
     }
 
-    /// @param days may be without limits only for a sale
-    /// @param sale only the orders of this release or allocation; null for all orders
+    /// @param days the date range, which may be unbounded only when filtering by sale
+    /// @param sale the sale to filter by, or null for all orders
     public Ledger ledger(DateRange days, @Nullable SaleId sale) {
         var condition = sale == null ? IN_DAYS : IN_DAYS + " and sale_id = :sale";
         // An order that a coupon has made free moves no money, but its bottles are sold.
@@ -199,7 +199,7 @@ public class MoneyMovements {
 
     /// Returns the sum of all bookings for each order that has a payment at this time or later.
     ///
-    /// @param among null for all orders
+    /// @param among the order IDs to include, or null for all orders
     public Map<OrderId, Long> sumsOfOrdersPaidSince(Instant time, @Nullable Set<OrderId> among) {
         return select(
                         """
@@ -324,9 +324,11 @@ public class MoneyMovements {
         }
     }
 
-    /// The sums of the statement, in minor units.
+    /// The payment statement totals.
     ///
-    /// @param orders that were paid, less those whose payment was corrected
-    /// @param returned by refunds and chargebacks, also of earlier payments
+    /// @param orders the number of paid orders, less those whose payment was corrected
+    /// @param paid the payments received, in minor units of the shop's currency
+    /// @param returned the refunds and chargebacks, including those of earlier payments, in minor
+    ///   units of the shop's currency
     public record Sales(long orders, long paid, long returned) {}
 }

@@ -8,8 +8,8 @@ import java.util.List;
 /// What a payment was for, and what each refund of the order is for: the difference between the
 /// bills before and after its adjustment.
 ///
-/// @param payment has the amount that was charged
-/// @param refunds that are due, whether or not the provider has made them, the oldest first
+/// @param payment the breakdown of the amount charged
+/// @param refunds the refunds owed, oldest first, whether or not the provider has completed them
 record PaidBill(AmountBreakdown payment, List<AmountBreakdown> refunds) {
 
     static PaidBill of(PaidOrder order) {

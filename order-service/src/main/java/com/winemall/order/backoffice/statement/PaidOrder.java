@@ -17,12 +17,13 @@ import org.jspecify.annotations.Nullable;
 
 /// An order with all that has happened to its money. Pure: no clock and no I/O.
 ///
-/// @param bill as it is now, after all adjustments
+/// @param bill the current bill, after all adjustments
 /// @param keptForBox what an order that has ended still pays for the delivery of its box
-/// @param destination as it is now
-/// @param paidAt null if the shop knows of no capture. Only what was returned is booked then.
+/// @param destination the current destination
+/// @param paidAt the capture time, or null if no capture is known, in which case only returned
+///   money is booked
 /// @param paid what the customer has paid, in minor units
-/// @param adjustments since the payment, the oldest first
+/// @param adjustments the adjustments since payment, oldest first
 /// @param entries the oldest first
 record PaidOrder(
         OrderId id,
@@ -150,6 +151,6 @@ record PaidOrder(
 
     /// A row of `returned_money`.
     ///
-    /// @param amount in minor units; negative if the money came back to the shop
+    /// @param amount the amount in minor units; negative if the money came back to the shop
     record Returned(Instant at, Kind kind, long amount) implements Entry {}
 }

@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 /// Money of an offline payment that has passed the merchant's till or bank account. Unlike a
 /// [Booking], it need not be revenue: it may be a part of a total, or have come too late.
 ///
-/// @param means null for a refund, whose `note` says how it was paid
-/// @param amount in minor units; negative if the money left the shop
+/// @param means the payment means, or null for a refund, whose `note` says how it was paid
+/// @param amount the amount in minor units; negative for outgoing money
 /// @param recordedBy the name of the member of staff
 record RecordedMoney(
         Instant at,

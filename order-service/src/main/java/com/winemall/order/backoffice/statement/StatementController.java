@@ -30,16 +30,17 @@ class StatementController {
         this.settings = settings;
     }
 
-    /// Each payment and refund on the day that its money moved, their sums, and their lines.
+    /// @param from the first day of the period, in the shop's time zone
+    /// @param until the last day of the period, in the shop's time zone
     @Operation(
-            summary = "Download the statement of payments and refunds",
+            summary = "Export the payment statement",
             description =
                     """
-                    The workbook covers at most a year. It lists each payment, refund, refund that
-                    staff paid, and chargeback on the day that its money moved, with net, VAT,
-                    gross, the country of the delivery address and the payment method. It also has
-                    their sums, their lines, and the money that staff have recorded. A paid order
-                    whose country or rate has changed has a reversal and a rebooking on that day.
+                    Returns a workbook covering up to a year. It lists each payment, refund, manual
+                    refund and chargeback by transaction date, with net, VAT, gross, delivery
+                    country and payment method. It also includes totals, line items and offline
+                    payment entries. A change to a paid order's country or VAT rate appears as a
+                    reversal and a rebooking on the day of the change.
                     """)
     @RolesAllowed({"SUPPORT", "ACCOUNTING"})
     @GetMapping(path = "/api/payments/statement", produces = XlsxWriter.TYPE)

@@ -30,11 +30,11 @@ class TodayController {
     }
 
     @Operation(
-            summary = "Get the day's sales, and what is to be packed",
+            summary = "Retrieve today's summary",
             description =
                     """
-                    `sales` and `yesterday` have the sums that the payment statement has for that
-                    day in the shop's time zone.
+                    Returns sales totals and counts of orders awaiting fulfilment. `sales` and
+                    `yesterday` match the payment statement for those days in the shop's time zone.
                     """)
     @RolesAllowed({"CELLAR", "SUPPORT"})
     @GetMapping("/api/today")
@@ -69,13 +69,21 @@ class TodayController {
                 .single();
     }
 
-    /// @param day in the shop's zone
+    /// Today's sales and fulfilment workload.
+    ///
+    /// @param day today's date, in the shop's time zone
+    /// @param sales today's totals
+    /// @param yesterday yesterday's totals
+    /// @param inShop the paid orders awaiting fulfilment
     record Today(LocalDate day, Sales sales, Sales yesterday, PaidOrders inShop) {}
 
-    /// Paid orders that have not left the shop. Each counts once.
+    /// Counts of paid orders awaiting fulfilment. Each order counts once.
     ///
-    /// @param oldestPaidAt the earliest payment among the orders that are still to be packed
-    /// @param ready to be collected
+    /// @param toPack the number of orders to pack
+    /// @param oldestPaidAt the earliest payment time among the orders to pack
+    /// @param packed the number of packed orders
+    /// @param ready the number of orders ready for pick-up
+    /// @param onHold the number of orders on hold
     record PaidOrders(
             long toPack, @Nullable Instant oldestPaidAt, long packed, long ready, long onHold) {}
 }

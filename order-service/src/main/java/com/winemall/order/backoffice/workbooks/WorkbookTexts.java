@@ -24,7 +24,7 @@ public record WorkbookTexts(Language language) {
                 Languages.accepted(request.getHeader(HttpHeaders.ACCEPT_LANGUAGE)));
     }
 
-    /// @param key of `messages/workbooks.properties`
+    /// @param key a message key in `messages/workbooks.properties`
     public String of(String key) {
         return TEXTS.get(language, key);
     }

@@ -58,18 +58,24 @@ class AddressController {
     }
 
     @Operation(
-            summary = "List the addresses of the customer's earlier orders",
-            description = "These are the last 10 different addresses.")
+            summary = "List your recent addresses",
+            description =
+                    """
+                    Returns the last 10 distinct delivery addresses from the caller's orders.
+                    """)
     @RolesAllowed("CUSTOMER")
     @GetMapping("/api/addresses")
     List<EarlierAddress> earlier(Caller caller) {
         return earlier.of(caller.id());
     }
 
-    /// The address is not offered again, until a new order has it.
+    /// @param id the ID from the list of recent addresses
     @Operation(
-            summary = "Stop listing an earlier address",
-            description = "The orders keep the address.")
+            summary = "Remove a recent address",
+            description =
+                    """
+                    Hides the address until a new order uses it. Existing orders are unchanged.
+                    """)
     @RolesAllowed("CUSTOMER")
     @ProblemCodes("404 NOT_FOUND")
     @DeleteMapping("/api/addresses/{id}")
@@ -81,13 +87,13 @@ class AddressController {
     }
 
     @Operation(
-            summary = "Get the countries that the shop sends to",
+            summary = "Retrieve address rules",
             description =
                     """
-                    Countries are given as ISO codes. An address in a country that is not among
-                    `countries`, or with a postal code that has no zone, gets `COUNTRY_NOT_SERVED`
-                    wherever it is given. Only members can search for addresses, so a visitor gets
-                    no `searchIn`.
+                    Returns the ISO codes of the countries that the shop delivers to. Any endpoint
+                    that takes a delivery address fails with `COUNTRY_NOT_SERVED` for other
+                    countries, and for postal codes outside all zones. Address search requires a
+                    login, so anonymous responses omit `searchIn`.
                     """)
     @PermitAll
     @GetMapping("/api/addresses/rules")
@@ -98,14 +104,13 @@ class AddressController {
                 caller == null ? null : search.map(AddressSearch::country).orElse(null));
     }
 
-    /// A POST keeps the address out of the logs of proxies.
+    /// Uses POST to keep the address out of proxy logs.
     @Operation(
-            summary = "Search for a postal address",
+            summary = "Search addresses",
             description =
                     """
-                    The answer has at most 10 addresses in the country that
-                    `GET /api/addresses/rules` names as `searchIn`. It is 404 if the shop has no
-                    such country.
+                    Returns up to 10 addresses in the `searchIn` country of `GET
+                    /api/addresses/rules`, or 404 if address search is not configured.
                     """)
     @RolesAllowed("CUSTOMER")
     @ProblemCodes({
@@ -130,13 +135,22 @@ class AddressController {
         };
     }
 
-    /// @param countries that the shop sends to, by their two letters (ISO 3166-1)
-    /// @param searchIn the country whose addresses can be searched for
+    /// The shop's rules for delivery addresses.
+    ///
+    /// @param countries the ISO 3166-1 alpha-2 codes of the countries that the shop delivers to
+    /// @param withoutPostalCode the countries that require no postal code
+    /// @param searchIn the country in which address search is available, if any
     record AddressRules(
             List<String> countries, List<String> withoutPostalCode, @Nullable String searchIn) {}
 
+    /// An address search request.
+    ///
+    /// @param q the search text
     record AddressQuery(@NotBlank @Size(max = 80) String q) {}
 
-    /// @param total the number of all matches, which may be more than are listed
+    /// The results of an address search.
+    ///
+    /// @param addresses the matching addresses, at most 10
+    /// @param total the total number of matches, which can exceed the number returned
     record FoundAddresses(List<AddressSearch.Match> addresses, int total) {}
 }

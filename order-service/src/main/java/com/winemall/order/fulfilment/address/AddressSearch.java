@@ -15,7 +15,7 @@ interface AddressSearch {
     sealed interface Answer {
 
         /// @param addresses the best matches; empty if there are none
-        /// @param total of all matches
+        /// @param total the total number of matches
         record Found(List<Match> addresses, int total) implements Answer {}
 
         /// The directory refuses the query, for example because it names a whole province or has
@@ -25,9 +25,12 @@ interface AddressSearch {
         record NoAnswer() implements Answer {}
     }
 
-    /// @param line1 as carriers of the country read it
-    /// @param latin the same in Latin letters
-    /// @param landLot the address by its land lot, which helps to recognise it
+    /// An address search result.
+    ///
+    /// @param postalCode the postal code
+    /// @param line1 the street address in the format that local carriers use
+    /// @param latin the address in Latin script
+    /// @param landLot the land-lot form of the address
     @Schema(name = "FoundAddress")
     record Match(
             String postalCode, String line1, @Nullable String latin, @Nullable String landLot) {}

@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
-/// @param jusoKey for the search API of juso.go.kr; a key for its pop-up is refused
-/// @param timeLimit for one call
+/// @param jusoKey the juso.go.kr search API key; pop-up API keys are rejected
+/// @param timeLimit the request timeout
 @ConfigurationProperties("winemall.address-search")
 record AddressSearchSettings(
         @DefaultValue("NONE") Provider provider,

@@ -40,14 +40,14 @@ class DeliveryQuoteController {
         this.settings = settings;
     }
 
-    /// A POST keeps the postal code out of the logs of proxies.
+    /// Uses POST to keep the postal code out of proxy logs.
     @Operation(
-            summary = "Get the cost of delivery to a place",
+            summary = "Create a delivery quote",
             description =
                     """
-                    Give either the `bottles` and `subtotal` of a cart, in which a case counts as
-                    its bottles, or the `orderId` of an own unpaid order, which needs a token. The
-                    answer is `FULFILMENT_NOT_POSSIBLE` if the shop does not deliver.
+                    Send either a basket's `bottles` and `subtotal`, or the `orderId` of one of the
+                    caller's unpaid orders, which requires authentication. Fails with
+                    `FULFILMENT_NOT_POSSIBLE` if the shop does not offer delivery.
                     """)
     @PermitAll
     @ProblemCodes({
@@ -97,10 +97,13 @@ class DeliveryQuoteController {
                 .orElseThrow(NewFulfilment::countryNotServed);
     }
 
-    /// @param country the shop's if absent
-    /// @param bottles of a cart, in which a case counts as its bottles
-    /// @param subtotal of a cart before a coupon, in minor units
-    /// @param orderId an unpaid order of the caller, instead of a cart
+    /// A request for a delivery quote.
+    ///
+    /// @param country the destination's ISO 3166-1 alpha-2 code; defaults to the shop's country
+    /// @param postalCode the postal code
+    /// @param bottles the number of bottles in the basket, counting each case by its pack size
+    /// @param subtotal the basket subtotal before any coupon, in minor units of the shop's currency
+    /// @param orderId the ID of one of the caller's unpaid orders, to quote instead of a basket
     record DeliveryQuery(
             @Nullable @Size(max = 2) String country,
             @Nullable @Size(max = 20) String postalCode,
@@ -117,8 +120,11 @@ class DeliveryQuoteController {
         }
     }
 
-    /// Both amounts are in minor units.
+    /// The delivery cost for a destination.
     ///
-    /// @param export true if an order to this place is an export without VAT; else absent
+    /// @param cost the delivery cost, in minor units of the shop's currency
+    /// @param freeFrom the free delivery threshold, in minor units of the shop's currency; absent
+    ///   if there is none
+    /// @param export true for a VAT-exempt export; otherwise absent
     record DeliveryQuote(long cost, @Nullable Long freeFrom, @Nullable Boolean export) {}
 }

@@ -64,7 +64,10 @@ class EarlierAddresses {
         return true;
     }
 
-    /// @param id of the last order that has this address
-    /// @param note for the courier, in that order
+    /// A delivery address from a previous order.
+    ///
+    /// @param id the ID of the most recent order with this address
+    /// @param address the delivery address
+    /// @param note the delivery instructions on that order
     record EarlierAddress(OrderId id, Fulfilment.Address address, @Nullable String note) {}
 }

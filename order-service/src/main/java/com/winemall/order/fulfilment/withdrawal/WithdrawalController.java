@@ -80,12 +80,13 @@ class WithdrawalController {
         this.calendar = calendar;
     }
 
+    /// @param id the order ID
     @Operation(
-            summary = "List the returns of an order",
+            summary = "List an order's returns",
             description =
                     """
-                    The order's customer and staff can read them. `until` is the deadline for
-                    further withdrawals.
+                    Available to the order's customer and to staff. `until` is the deadline for new
+                    returns.
                     """)
     @RolesAllowed(AccessRules.ANY_TOKEN)
     @ProblemCodes("404 ORDER_NOT_FOUND")
@@ -97,14 +98,15 @@ class WithdrawalController {
                 List.copyOf(withdrawals.of(Set.of(order.id()))));
     }
 
+    /// @param id the order ID
     @Operation(
-            summary = "Announce that bottles are given back",
+            summary = "Request a return",
             description =
                     """
-                    The order's customer asks to return wine that was shipped or collected. `reason`
-                    is `CHANGED_MIND` (the default), or one of the shop's faults: `DAMAGED`,
-                    `FAULTY` and `WRONG_WINE`. There is no deadline until the delivery is recorded.
-                    A mail confirms the withdrawal with its date and time.
+                    Lets the order's customer return shipped or collected wine. `reason` defaults to
+                    `CHANGED_MIND`; `DAMAGED`, `FAULTY` and `WRONG_WINE` count as the shop's fault.
+                    No deadline applies until delivery is recorded. A confirmation email states the
+                    date and time of the withdrawal.
                     """)
     @RolesAllowed("CUSTOMER")
     @CustomerAction
@@ -126,17 +128,12 @@ class WithdrawalController {
                                                         ReturnReason.CHANGED_MIND))));
     }
 
-    /// Lists the withdrawals of all customers for staff, the oldest first.
-    ///
-    /// @param awaited true for all whose bottles have not come back, whatever their status
+    /// @param status the return status to filter by
+    /// @param awaited true to list all returns not yet received, regardless of status, including
+    ///   those refunded in advance
     @Operation(
-            summary = "List the returns of all orders",
-            description =
-                    """
-                    The oldest withdrawal comes first, and `status` is `REQUESTED` by default.
-                    `awaited=true` lists all withdrawals whose bottles staff are still waiting for,
-                    including those that were refunded in advance.
-                    """)
+            summary = "List returns",
+            description = "Lists all customers' returns, oldest first.")
     @RolesAllowed({"CELLAR", "SUPPORT", "ACCOUNTING"})
     @GetMapping("/api/withdrawals")
     PageOf<Withdrawal> all(
@@ -148,20 +145,19 @@ class WithdrawalController {
         return PageOf.of(page, paging, withdrawals.count(wanted));
     }
 
-    /// Records that staff have received the bottles, or some of them, and refunds them unless that
-    /// was done in advance.
+    /// @param id the return ID
     @Operation(
-            summary = "Receive returned bottles, and refund them",
+            summary = "Receive a return",
             description =
                     """
-                    The bottles are refunded less the `deduction`, unless that was done in advance.
-                    With a smaller `quantity`, the received bottles stay in the withdrawal with this
-                    id, and the others become a withdrawal of their own. `reason` corrects the
-                    customer's, but cannot change whose fault it was after a refund in advance.
+                    Records receipt and refunds the items less any `deduction`, unless they were
+                    refunded in advance. With a smaller `quantity`, the received units keep this ID
+                    and the remainder becomes a separate return.
 
-                    After a change of mind, the rest may lose its coupon or its free delivery, but
-                    it never costs more than keeping more of the bottles would. After a fault of the
-                    shop, the rest keeps both.
+                    `reason` overrides the customer's reason, but cannot change who was at fault
+                    after an advance refund. After a change of mind, the remaining items may lose
+                    their coupon or free delivery, but never cost more than keeping more bottles
+                    would. If the shop was at fault, both benefits are kept.
                     """)
     @RolesAllowed({"CELLAR", "SUPPORT"})
     @ProblemCodes({"403 OWN_ORDER", "404 NOT_FOUND", "409 NOT_WITHDRAWABLE"})
@@ -170,13 +166,13 @@ class WithdrawalController {
         return done(byStaff(id, it -> it.receive(id, body.toReceipt())));
     }
 
-    /// The customer gets the reason by mail.
+    /// @param id the return ID
     @Operation(
-            summary = "Refuse a return",
+            summary = "Decline a return",
             description =
                     """
-                    The withdrawal ends without a refund. The customer gets `message` by mail and in
-                    the timeline.
+                    Closes the return without a refund. The customer sees `message` in an email and
+                    in the order timeline.
                     """)
     @RolesAllowed({"CELLAR", "SUPPORT"})
     @ProblemCodes({"403 OWN_ORDER", "404 NOT_FOUND", "409 NOT_WITHDRAWABLE"})
@@ -185,14 +181,14 @@ class WithdrawalController {
         return done(byStaff(id, it -> it.refuse(id, body.message().strip())));
     }
 
-    /// The customer keeps the bottles. If staff call this, they refuse the return without giving a
-    /// reason.
+    /// @param id the return ID
     @Operation(
-            summary = "End a return without a refund",
+            summary = "Cancel a return",
             description =
                     """
-                    The order's customer or a member of staff can end it. If staff do, the customer
-                    is told of a refusal without a reason.
+                    Closes the return without a refund. Available to the order's customer and to
+                    staff. If staff cancel it, the customer is notified that it was declined, with
+                    no reason given.
                     """)
     @RolesAllowed("CUSTOMER")
     @ProblemCodes({"404 NOT_FOUND", "409 NOT_WITHDRAWABLE"})
@@ -230,25 +226,36 @@ class WithdrawalController {
         };
     }
 
-    /// @param until the end of the withdrawal period; absent until the order's receipt is recorded
+    /// An order's returns and return deadline.
+    ///
+    /// @param until the end of the withdrawal period; absent until delivery or pick-up is recorded
+    /// @param withdrawals the order's returns
     @Schema(name = "Withdrawals")
     record OfOrder(@Nullable Instant until, List<Withdrawal> withdrawals) {}
 
-    /// @param reason a change of mind if absent
+    /// A request to return units of one wine.
+    ///
+    /// @param productId the product ID
+    /// @param quantity the number of units to return
+    /// @param reason the return reason; defaults to `CHANGED_MIND`
     record Bottles(
             @NotNull UUID productId, @Min(1) @Max(999) int quantity, @Nullable ReturnReason reason)
             implements StrictBody {}
 
-    /// @param message the reason, for the customer
+    /// A request to decline a return.
+    ///
+    /// @param message the explanation sent to the customer
     @Schema(name = "WithdrawalRefusal")
     record Refusal(@NotBlank @Size(max = 500) String message) implements StrictBody {}
 
-    /// @param restock whether the bottles are sold again
-    /// @param quantity all that were announced if absent; the others become a withdrawal of their
-    ///   own
-    /// @param deduction from the refund, in minor units
-    /// @param message for the customer, on the order's page and in the mail about the refund
-    /// @param reason corrects the one that the customer has stated
+    /// A request to receive returned items.
+    ///
+    /// @param restock whether to return the items to stock
+    /// @param quantity the units received; defaults to all. Any remainder becomes a separate return
+    /// @param deduction the amount to withhold from the refund, in minor units of the shop's
+    ///   currency
+    /// @param message a message for the customer, shown on the order page and in the refund email
+    /// @param reason the corrected return reason, which replaces the customer's
     @Schema(name = "WithdrawalReceipt")
     record Receipt(
             @NotNull Boolean restock,

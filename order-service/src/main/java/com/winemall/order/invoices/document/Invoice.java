@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param corrects the invoice that a credit note corrects, or that a new invoice replaces; null if
 ///   there is none
-/// @param orderNumber as customers know it: `7F50 D1A6`
+/// @param orderNumber the customer-facing order number, such as `7F50 D1A6`
 /// @param closingText the merchant's own text, in the language of the document; it may have several
 ///   lines
 public record Invoice(
@@ -94,9 +94,9 @@ public record Invoice(
     /// still rendered, but its XML is not valid.
     ///
     /// @param name the legal name
-    /// @param address as the merchant has typed it
-    /// @param country two letters (ISO 3166-1)
-    /// @param businessNumber of the business registration, such as the SIREN or the 사업자등록번호
+    /// @param address the address as entered by the merchant
+    /// @param country the ISO 3166-1 alpha-2 country code
+    /// @param businessNumber the business registration number, such as the SIREN or the 사업자등록번호
     public record Seller(
             String name,
             @Nullable String representative,
@@ -107,9 +107,9 @@ public record Invoice(
             @Nullable String businessNumber,
             @Nullable String vatNumber) {}
 
-    /// @param name of the person
+    /// @param name the person's name
     /// @param address the billing address; null if the customer has given no address at all
-    /// @param businessNumber of the company, which French and Korean invoices name
+    /// @param businessNumber the company registration number, shown on French and Korean invoices
     public record Buyer(
             String name,
             @Nullable String company,
@@ -117,9 +117,9 @@ public record Invoice(
             @Nullable String businessNumber,
             @Nullable String vatNumber) {}
 
-    /// @param postalCode null or empty where the country has none
-    /// @param town null where it is a part of the first line, as in Korea
-    /// @param country two letters (ISO 3166-1)
+    /// @param postalCode the postal code; null or empty in countries without postal codes
+    /// @param town the town, or null where it is part of the first line, as in Korea
+    /// @param country the ISO 3166-1 alpha-2 country code
     public record Address(
             String line1,
             @Nullable String line2,
@@ -129,27 +129,26 @@ public record Invoice(
 
     /// Each part is null if it is not known when the document is issued.
     ///
-    /// @param name of the recipient, or of the store for a pick-up
-    /// @param address to which the wine is sent, or that of the store
-    /// @param date on which the wine was delivered or collected
+    /// @param name the recipient's name, or the store name for a pick-up
+    /// @param address the delivery address or store address
+    /// @param date the delivery or pick-up date
     public record Delivery(
             boolean pickUp,
             @Nullable String name,
             @Nullable Address address,
             @Nullable LocalDate date) {}
 
-    /// @param method with which the order was paid
-    /// @param date on which the money of this document moved; if none moves, that of the order's
-    ///   payment
+    /// @param method the order's payment method
+    /// @param date the transaction date, or the order's payment date if the document moves no money
     public record Payment(PaymentMethod method, LocalDate date) {}
 
     /// A line may be negative, and may have units without an amount or VAT without an amount.
     ///
-    /// @param title of the wine, in the language of the document; null for any other line
+    /// @param title the wine's title in the document's language; null for other lines
     /// @param packSize the bottles in one unit
-    /// @param units 0 for what is no wine, and for a refund of an amount
+    /// @param units the number of units; 0 for non-wine lines and amount-only refunds
     /// @param unitPrice the shelf price of one unit, with VAT and before any discount
-    /// @param amount with VAT, after any discount
+    /// @param amount the amount in minor units, including VAT and after discounts
     /// @param vat the part of the amount that is VAT
     public record Line(
             Subject subject,
@@ -188,11 +187,12 @@ public record Invoice(
 
     /// The VAT of all lines.
     ///
-    /// @param percent of the net price; 0 unless the category is `STANDARD`
-    /// @param country two letters, of the country whose VAT it is
+    /// @param percent the VAT rate as a percentage of the net price; 0 unless the category is
+    ///   `STANDARD`
+    /// @param country the two-letter code of the country that levies the VAT
     public record Tax(Category category, BigDecimal percent, String country) {
 
-        /// @param percent null if the merchant has named no rate
+        /// @param percent the VAT rate, or null if none is configured
         public static Tax of(@Nullable BigDecimal percent, boolean isExport, String country) {
             if (isExport) {
                 return new Tax(Category.EXPORT, BigDecimal.ZERO, country);

@@ -62,30 +62,32 @@ class CancellationController {
         this.idempotency = idempotency;
     }
 
+    /// @param id the order ID
     @Operation(
-            summary = "Cancel an order, or some of its bottles",
+            summary = "Cancel an order",
             description =
                     """
-                    The order's customer or `SUPPORT` can cancel. The answer has the order, even if
-                    it was already cancelled, and any payment is returned. If the customer cancels
-                    an added order and the rest of its box loses free delivery, that cost is kept
-                    back, and appears as `keptForBox`. A `message` from staff is mailed to the
-                    customer, and appears in the order as `cancellationMessage`. Their `reason`
-                    appears as `cancellationNote`, which only staff can read.
+                    Cancels the order, refunds any payment and returns the order, even if it was
+                    already cancelled. Available to the order's customer and `SUPPORT`. If a
+                    customer cancels an added order and the rest of its box loses free delivery,
+                    that cost is withheld as `keptForBox`. A staff `message` is emailed to the
+                    customer and stored as `cancellationMessage`. A staff `reason` is stored as the
+                    internal `cancellationNote`.
 
-                    With `lines`, the call is a partial cancellation, and only then does it use an
-                    `Idempotency-Key`. An unpaid order's total falls. For a paid order, the price of
-                    these bottles less their share of the discount is refunded, and `reason` and
-                    `message` belong to that refund. When staff cancel lines, the order keeps its
-                    coupon and its free delivery. When the customer does, the rest is checked again
-                    against the minimum amounts for both, and loses each benefit whose minimum it no
-                    longer reaches.
+                    **Partial cancellation.** Send `lines` to cancel only some items;
+                    `Idempotency-Key` applies only in this case. An unpaid order's total is reduced.
+                    A paid order is refunded the items' price less their share of the discount, and
+                    `reason` and `message` are stored on the refund. If staff cancel items, the
+                    order keeps its coupon and free delivery. If the customer does, it loses each
+                    benefit whose minimum it no longer meets.
 
-                    The answer is `NOT_CANCELLABLE` once the order is `SHIPPING` or `COLLECTED`, if
-                    it has ended in another way, while a payment takes longer than 4 s, and for the
-                    customer once it is packed. A partial cancellation also gets it if the rest
-                    would cost too little to be charged or more than was paid, or if the customer
-                    would keep fewer than the order's `minimumBottles`.
+                    Fails with `NOT_CANCELLABLE` if:
+
+                    - The order has been shipped or collected, or has ended for another reason.
+                    - A payment is still in progress after 4 s.
+                    - The caller is the customer and the order is packed.
+                    - The remaining items would cost too little to charge, or more than was paid.
+                    - The customer would keep fewer than `minimumBottles`.
                     """)
     @RolesAllowed({"CUSTOMER", "CELLAR", "SUPPORT"})
     @CustomerAction
@@ -155,10 +157,12 @@ class CancellationController {
         return OrderProblem.refused(OrderProblem.NOT_CANCELLABLE, detail, order);
     }
 
-    /// @param reason only staff read it
-    /// @param message what staff write for the customer; it appears on the order's page and in the
-    ///   mail
-    /// @param lines all if absent
+    /// A request to cancel all or part of an order.
+    ///
+    /// @param reason an internal note, visible only to staff
+    /// @param message a message from staff, shown to the customer on the order page and in the
+    ///   email
+    /// @param lines the items to cancel; omit to cancel the whole order
     record Cancellation(
             @Nullable @Size(max = 500) String reason,
             @Nullable @Size(max = 500) String message,

@@ -37,15 +37,14 @@ class QuoteController {
         this.batches = batches;
     }
 
-    /// The order's customer gets the amounts of a cancellation or a return, and staff those of a
-    /// refund. Nothing changes.
+    /// @param id the order ID
     @Operation(
-            summary = "Get what an order would cost without some of its bottles",
+            summary = "Preview a cancellation or refund",
             description =
                     """
-                    Nothing changes. The order's customer learns what cancelling or returning these
-                    bottles would do, and staff learn what refunding them would do. `shortfall` is
-                    what the rest would cost beyond what was paid.
+                    Calculates the effect of removing items without changing the order. The order's
+                    customer gets the amounts for a cancellation or return, and staff get those for
+                    a refund.
                     """)
     @RolesAllowed({"CUSTOMER", "CELLAR", "SUPPORT"})
     @NoStaffDecision
@@ -78,8 +77,12 @@ class QuoteController {
                                 "lines", "must not have more bottles than the order"));
     }
 
-    /// @param besideWithdrawals for staff, as in a refund
-    /// @param returnReason why the bottles would be given back
+    /// A request to preview a cancellation, return or refund.
+    ///
+    /// @param lines the items to remove
+    /// @param besideWithdrawals true if the items are separate from those in open returns; staff
+    ///   only
+    /// @param returnReason the return reason to assume
     record NewQuote(
             @NotNull @Size(min = 1, max = Order.LINES_MAX)
                     List<@NotNull @Valid RequestedLine> lines,
@@ -87,14 +90,17 @@ class QuoteController {
             @Nullable ReturnReason returnReason)
             implements StrictBody {}
 
-    /// All amounts are in minor units.
+    /// The financial effect of removing items from an order.
     ///
-    /// @param refund 0 if the order is not paid
-    /// @param total what the rest would cost
-    /// @param discountLost because the rest would not reach the coupon's minimum
-    /// @param deliveryCostAdded because the rest would not reach the minimum for free delivery
-    /// @param shortfall what the rest would cost beyond what was paid; its customer cannot cancel
-    ///   the bottles then
+    /// @param refund the refund amount, in minor units of the shop's currency; 0 for an unpaid
+    ///   order
+    /// @param total the total for the remaining items, in minor units of the shop's currency
+    /// @param discountLost the discount lost by falling below the coupon's minimum, in minor units
+    ///   of the shop's currency
+    /// @param deliveryCostAdded the delivery cost added by falling below the free delivery
+    ///   threshold, in minor units of the shop's currency
+    /// @param shortfall the cost of the remaining items beyond the amount paid, in minor units of
+    ///   the shop's currency. If it is positive, the customer cannot cancel the items
     @Schema(name = "Quote")
     record QuoteView(
             long refund, long total, long discountLost, long deliveryCostAdded, long shortfall) {

@@ -76,30 +76,27 @@ class RefundController {
         this.idempotency = idempotency;
     }
 
+    /// @param id the order ID
     @Operation(
-            summary = "Refund bottles or an amount",
+            summary = "Create a refund",
             description =
                     """
-                    The refund is `PENDING` or `REFUNDED`, and its `delivery` is the part of the
-                    amount that is for the delivery. Only staff can read `reason`, and the customer
-                    gets `message`. The answer is `NOT_REFUNDABLE` if nothing was paid or the
-                    payment is disputed.
+                    Refunds items or an amount. The new refund is `PENDING` or `REFUNDED`. Fails
+                    with `NOT_REFUNDABLE` if the order is unpaid or its payment is disputed.
 
-                    Without `amount`, the refund is what the lines cost, plus the delivery cost if
-                    they are the last ones of their box. Without `lines`, the refund lowers the
-                    price of the wine `forProductId`, of the delivery with `forDelivery: true`, or
-                    else of the whole order. Such an amount stays with the bottles that are kept, so
-                    it lowers a later refund only if these cost less.
+                    Without `amount`, the refund is the cost of `lines`, plus delivery if they are
+                    the last items in their box. Without `lines`, it reduces the price of the wine
+                    `forProductId`, of delivery (`forDelivery: true`), or otherwise of the whole
+                    order. That reduction stays with the items kept, so it lowers a later refund
+                    only if they cost less than the reduction.
 
-                    Bottles that the customer is giving back are refunded first, which settles their
-                    withdrawal; `besideWithdrawals: true` says that the lines refer to other
-                    bottles. `returnReason` is the reason of a withdrawal, and applies to all lines.
-                    Without it, bottles that are being given back have the customer's reason, and
-                    others are the shop's fault. An `amount` that covers the lines in full also
-                    makes them the shop's fault.
+                    Items in open returns are refunded first, which settles those returns, unless
+                    `besideWithdrawals` is true. `returnReason` applies to all lines. By default,
+                    returned items keep the customer's reason and others count as the shop's fault.
+                    An `amount` that covers the lines in full also counts as the shop's fault.
 
-                    An order that has not left ends with its last lines, and is refunded in full.
-                    With `CHANGED_MIND`, the delivery that the rest of its box needs is kept back as
+                    Refunding the last items of an unfulfilled order ends it with a full refund.
+                    With `CHANGED_MIND`, the delivery cost for the rest of its box is withheld as
                     `keptForBox`.
                     """)
     @RolesAllowed("SUPPORT")
@@ -166,20 +163,19 @@ class RefundController {
                 .orElseGet(() -> RefundView.withoutMoney(adjustment));
     }
 
-    /// The refunds of an order, for its customer and for staff.
-    ///
-    /// @param all whether to include the refund of the money that was left when the order ended
+    /// @param id the order ID
+    /// @param all whether to include the refund of the remaining balance when the order ended
     @Operation(
-            summary = "List the refunds of an order",
+            summary = "List an order's refunds",
             description =
                     """
-                    The order's customer and staff get the refunds that were made while the order
-                    continued. `all=true` adds the refund that was made when it ended. `status` is
-                    `PENDING` until the customer has the money, and becomes `PENDING` again if a
-                    refund fails later. `state` gives the reason, as `docs/payments.md` explains,
-                    and `settlement` says how staff paid the refund by another method. The refunds
-                    of an offline payment are `DUE` until staff record their settlement, or
-                    `SET_OFF` if money was missing.
+                    Returns the refunds issued while the order was active. Available to the order's
+                    customer and to staff.
+
+                    `status` is `PENDING` until the customer is repaid, and reverts to `PENDING` if
+                    the refund fails later. `state` gives the detail; see `docs/payments.md`.
+                    Refunds of offline payments are `DUE` until staff settle them, or `SET_OFF` if
+                    offset against an unpaid balance.
                     """)
     @RolesAllowed(AccessRules.ANY_TOKEN)
     @ProblemCodes("404 ORDER_NOT_FOUND")
@@ -201,16 +197,20 @@ class RefundController {
                 .toList();
     }
 
-    /// @param amount in minor units; without it, what the lines cost
-    /// @param reason for colleagues
-    /// @param message for the customer, on the order's page and in the mail
-    /// @param forProductId the wine whose price the amount lowers; without it and `forDelivery`,
-    ///   the amount is spread over all wines
-    /// @param forDelivery true if the amount lowers the delivery cost
-    /// @param besideWithdrawals true if the lines are other bottles than those that the customer is
-    ///   giving back
-    /// @param returnReason for all lines; without it, bottles that are given back have the
-    ///   customer's reason, and others are the shop's fault
+    /// A request to refund items or an amount.
+    ///
+    /// @param lines the items to refund; omit for an amount-only refund
+    /// @param amount the refund amount, in minor units of the shop's currency; defaults to the cost
+    ///   of the items
+    /// @param reason an internal note, visible only to staff
+    /// @param message a message for the customer, shown on the order page and in the email
+    /// @param restock whether to return the items to stock
+    /// @param forProductId the ID of the product that the amount applies to. Without this field or
+    ///   `forDelivery`, the amount is spread across all wines
+    /// @param forDelivery true to apply the amount to the delivery cost
+    /// @param besideWithdrawals true if the items are separate from those in open returns
+    /// @param returnReason the return reason for all items. By default, items in an open return
+    ///   keep the customer's reason, and others count as the shop's fault
     record NewRefund(
             @Nullable @Size(min = 1, max = Order.LINES_MAX)
                     List<@NotNull @Valid RequestedLine> lines,

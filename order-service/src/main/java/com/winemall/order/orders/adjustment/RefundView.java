@@ -11,13 +11,22 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// A refund in answers.
+/// A refund on an order.
 ///
-/// @param amount in minor units
-/// @param delivery the part of the amount that is for the delivery; absent if there is none
-/// @param state why it is PENDING, or how it was REFUNDED
-/// @param settlement how staff paid it
-/// @param reason only for staff
+/// @param id the refund ID
+/// @param amount the refund amount, in minor units of the shop's currency
+/// @param delivery the part of the amount that refunds delivery, in minor units of the shop's
+///   currency; absent if there is none
+/// @param status the overall status: `PENDING` until the customer has been repaid
+/// @param state the processing state. `ACCEPTED`: in progress at the provider. `HELD`: blocked by a
+///   dispute or an order in doubt. `DUE`: staff must repay an offline payment. `SETTLED`: paid
+///   manually. `SET_OFF`: offset against an unpaid balance. `CHARGED_BACK`: repaid by a chargeback
+/// @param settlement how staff paid a manually settled refund
+/// @param reason the internal note; staff only
+/// @param message the message from staff to the customer
+/// @param lines the refunded items
+/// @param requestedAt when the refund was requested
+/// @param refundedAt when the refund was completed
 public record RefundView(
         UUID id,
         long amount,
@@ -54,7 +63,7 @@ public record RefundView(
                 null);
     }
 
-    /// @param adjustment null if it is the refund of an order that has ended
+    /// @param adjustment the adjustment, or null for an ended order's final refund
     public static RefundView of(Refund refund, @Nullable Adjustment adjustment, Caller reader) {
         boolean isPaid = refund.state().isPaid();
         return new RefundView(
@@ -91,6 +100,11 @@ public record RefundView(
         REFUNDED
     }
 
+    /// A refunded line item.
+    ///
+    /// @param productId the product ID
+    /// @param name the wine's name
+    /// @param quantity the number of units refunded
     @Schema(name = "RefundLine")
     public record LineView(ProductId productId, @Nullable String name, int quantity) {}
 }

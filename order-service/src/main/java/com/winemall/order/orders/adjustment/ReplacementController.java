@@ -62,17 +62,18 @@ class ReplacementController {
         this.idempotency = idempotency;
     }
 
-    /// The replacement is an order of its own, and is refused if the stock outside sales is too
-    /// small. The saga then reserves its bottles in the background.
+    /// @param id the order ID
     @Operation(
-            summary = "Send bottles of an order again at no charge",
+            summary = "Create a replacement",
             description =
                     """
-                    The answer is a new order that costs nothing, goes to the same place, and names
-                    this order in `replaces`. It is `NOT_REPLACEABLE` if the order has not left the
-                    shop or is on hold, or if the bottles are refunded, being returned or being
-                    replaced. `NO_STOCK_TO_REPLACE` has `productId` and `available`, the units that
-                    are free of orders, backorders and sales.
+                    Creates a free order to the same destination, linked by `replaces`. Its stock is
+                    reserved asynchronously.
+
+                    - `NOT_REPLACEABLE`: the order has not been shipped or collected or is on hold,
+                      or the items are refunded, being returned or being replaced.
+                    - `NO_STOCK_TO_REPLACE`: stock of `productId` is insufficient. `available`
+                      counts the units not committed to orders, backorders or sales.
                     """)
     @RolesAllowed("SUPPORT")
     @ProblemCodes({
@@ -121,9 +122,10 @@ class ReplacementController {
         };
     }
 
+    /// @param id the order ID
     @Operation(
-            summary = "List the replacements of an order",
-            description = "Each replacement is an order that names this one in `replaces`.")
+            summary = "List an order's replacements",
+            description = "Returns the orders that reference this order in `replaces`.")
     @RolesAllowed({"CELLAR", "SUPPORT", "ACCOUNTING"})
     @ProblemCodes("404 ORDER_NOT_FOUND")
     @GetMapping
@@ -132,6 +134,9 @@ class ReplacementController {
         return orders.replacementsOf(Set.of(order.id())).stream().map(OrderView::forStaff).toList();
     }
 
+    /// A request to replace items free of charge.
+    ///
+    /// @param lines the items to replace
     record NewReplacement(
             @NotNull @Size(min = 1, max = Order.LINES_MAX)
                     List<@NotNull @Valid RequestedLine> lines)

@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// Units to cancel, to refund or to replace.
+/// A line item to cancel, refund or replace.
+///
+/// @param productId the product ID
+/// @param quantity the number of units (bottles or cases)
 record RequestedLine(
         @NotNull UUID productId, @Min(1) @Max(RequestedLine.QUANTITY_MAX) int quantity) {
 

@@ -5,8 +5,9 @@ import java.util.regex.Pattern;
 
 /// How far a client has read the changes.
 ///
-/// @param epoch see [com.winemall.starter.database.dataloss.DataLosses#readEpoch]
-/// @param number of the last change that the client has got
+/// @param epoch the database epoch; see
+///   [com.winemall.starter.database.dataloss.DataLosses#readEpoch]
+/// @param number the sequence number of the last change that the client received
 record ChangeCursor(String epoch, long number) {
 
     private static final Pattern TEXT = Pattern.compile("([0-9a-f]+)-([0-9]{1,18})");

@@ -61,14 +61,16 @@ class ChangedOrderController {
         this.dataLosses = dataLosses;
     }
 
-    /// @param cursor of the previous answer; absent or empty to begin with all orders
+    /// @param cursor the cursor from the previous response; omit or leave empty to start with all
+    ///   orders
+    /// @param size the maximum number of orders to return
     @Operation(
-            summary = "List the orders that have changed since a cursor",
+            summary = "List order changes",
             description =
                     """
-                    Without a cursor, the feed begins with all orders. `size` is at most 100. A
-                    cursor gets `CURSOR_INVALIDATED` after a restore of the database.
-                    `docs/integrations.md` says how a program follows the feed.
+                    Returns the orders that changed since a cursor. Fails with `CURSOR_INVALIDATED`
+                    after a database restore. See `docs/integrations.md` for how to consume the
+                    feed.
                     """)
     @RolesAllowed({"CELLAR", "SUPPORT", "ACCOUNTING"})
     @ProblemCodes("410 CURSOR_INVALIDATED")
@@ -133,20 +135,29 @@ class ChangedOrderController {
                 .toList();
     }
 
-    /// @param cursor for the next request
-    /// @param hasMore whether to ask again at once
+    /// A page of the order change feed.
+    ///
+    /// @param changes the changed orders
+    /// @param cursor the cursor to send in the next request
+    /// @param hasMore whether more changes can be fetched immediately
     record ChangedOrders(List<ChangedOrder> changes, String cursor, boolean hasMore) {}
 
-    /// The present state of an order that has changed.
+    /// The current state of a changed order.
     ///
-    /// @param payment only for the roles SUPPORT and ACCOUNTING; absent until the customer has
-    ///   tried to pay
+    /// @param order the order details
+    /// @param payment the order's payment, for the `SUPPORT` and `ACCOUNTING` roles only; absent
+    ///   before the first payment attempt
+    /// @param refunds the order's refunds
     record ChangedOrder(
             OrderView order, @Nullable ChangedPayment payment, List<RefundView> refunds) {}
 
-    /// @param amount in minor units
-    /// @param reference the provider's id of the payment
-    /// @param test whether it was made while the shop was tried out
+    /// A payment in the order change feed.
+    ///
+    /// @param status the payment status
+    /// @param amount the payment amount, in minor units of the shop's currency
+    /// @param capturedAt when the payment was captured
+    /// @param reference the provider's payment ID
+    /// @param test whether this is a test payment
     record ChangedPayment(
             PaymentStatus status,
             long amount,

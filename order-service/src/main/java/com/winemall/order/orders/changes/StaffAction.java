@@ -3,10 +3,12 @@ package com.winemall.order.orders.changes;
 import com.winemall.order.orders.core.OrderStatus;
 import java.time.Instant;
 
-/// A change that a member of staff, or a program with an API key, has made to an order.
+/// An audit log entry for an order change made by a staff member or an API key.
 ///
-/// @param by the name of the person or the key
-/// @param status of the order afterwards
+/// @param at when the change was made
+/// @param by the name of the staff member or API key
+/// @param subject the part of the order that changed
+/// @param status the order status after the change
 record StaffAction(Instant at, String by, Subject subject, OrderStatus status) {
 
     /// What was changed. If a call changes several of these, the first one counts.

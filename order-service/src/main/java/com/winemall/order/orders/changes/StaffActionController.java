@@ -18,9 +18,10 @@ class StaffActionController {
         this.actions = actions;
     }
 
+    /// @param id the order ID
     @Operation(
-            summary = "List who has changed an order",
-            description = "These are the last 200 changes by staff and API keys, newest first.")
+            summary = "List staff actions on an order",
+            description = "Returns the last 200 changes made by staff and API keys, newest first.")
     @RolesAllowed({"CELLAR", "SUPPORT", "ACCOUNTING"})
     @GetMapping("/api/orders/{id}/actions")
     List<StaffAction> actions(@PathVariable UUID id) {

@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// The rows of one table that belong to the orders of a batch. They are read when a rule first asks
-/// for them, for all orders at once, so a batch reads only the tables that it needs.
+/// One table's rows for a batch of orders. They are lazily loaded for all orders at once, which
+/// avoids N+1 queries and skips unused tables. Not thread-safe.
 @Internal
 public final class BatchRows<T> {
 
@@ -22,7 +22,7 @@ public final class BatchRows<T> {
     private final Map<Object, T> changed = new LinkedHashMap<>();
     private Set<OrderId> read = Set.of();
 
-    /// @param orders a view of those in the batch, which grows when a box is locked
+    /// @param orders a live view of the batch's order IDs, which grows when a box is locked
     BatchRows(
             Set<OrderId> orders,
             OrderBatch.Source<T> source,

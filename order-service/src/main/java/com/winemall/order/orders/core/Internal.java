@@ -4,9 +4,8 @@ import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Target;
 
-/// Marks what is public only because the core has several packages. Code outside the core must not
-/// use it, because it would change an order without the checks of a rule. `ArchitectureTest`
-/// enforces that.
+/// Marks members that are public only because the core spans several packages. Using them from
+/// outside would bypass the business rules, so `ArchitectureTest` forbids it.
 @Documented
 @Target({ElementType.TYPE, ElementType.CONSTRUCTOR, ElementType.METHOD, ElementType.FIELD})
 public @interface Internal {}

@@ -36,8 +36,10 @@ import com.winemall.order.orders.core.returns.WithdrawalRules;
 import java.util.List;
 import java.util.Objects;
 
-/// An order in the transaction that has locked it. The saga's outcomes, deadlines and cancellation
-/// are decided here; the other rules are grouped by their subject.
+/// An order under a pessimistic row lock, and the entry point to its business rules. Saga outcomes,
+/// deadlines and cancellation are handled here; the other rules are grouped by subject.
+///
+/// Not thread-safe, and valid only inside the transaction that holds the lock.
 public record LockedOrder(Order order, OrderBatch batch) {
 
     @Internal public static final String PACKED = "The order is packed. Ask the shop to cancel it";
@@ -114,8 +116,11 @@ public record LockedOrder(Order order, OrderBatch batch) {
         return new RepairRules(order, batch);
     }
 
-    /// Applies an outcome of the saga. An outcome has no effect unless it is newer than the last
-    /// one that was applied.
+    /// Applies a saga outcome as an idempotent consumer: duplicate and stale outcomes are detected
+    /// by version and ignored.
+    ///
+    /// @throws IllegalStateException if stock was committed for an order whose payment has not
+    ///   started
     public void apply(OrderOutcome outcome) {
         boolean isNew = outcome.version() > order.sagaVersion();
         boolean isAwaited = isNew && order.status().isUndecided();
@@ -125,7 +130,7 @@ public record LockedOrder(Order order, OrderBatch batch) {
         switch (outcome) {
             case OrderAwaitingStock awaiting when isAwaited -> backordered(awaiting);
             case OrderCompleted completed when isAwaited -> completed(completed);
-            // The saga answers the next payment of a reopened order with the same outcome.
+            // The saga replies to a reopened order's next payment with the same outcome.
             case OrderStockCommitted committed when order.offline().isReopened() -> {
                 if (order.status() == OrderStatus.PAYING
                         && committed.version() >= order.sagaVersion()) {
@@ -160,8 +165,8 @@ public record LockedOrder(Order order, OrderBatch batch) {
                                 Objects.requireNonNullElse(completed.couponMinimum(), 0L),
                                 isSentForFree(bill)));
         order.price(bill);
-        // If a cancellation was requested, the order keeps the due time at which that request is
-        // repeated. If each outcome postponed that time, the request might never be sent again.
+        // A pending cancellation keeps its retry time. If every outcome postponed it, the request
+        // might never be resent.
         if (order.cancellation() == null) {
             order.openForPayment(completed.paymentDueAt());
             if (order.total() == 0) {
@@ -202,8 +207,8 @@ public record LockedOrder(Order order, OrderBatch batch) {
     private void canceled(OrderCanceled canceled) {
         order.outcomeApplied(canceled.version());
         if (order.status().isEnded()) {
-            // The order had already ended in this service. Now the saga has ended, too, so the
-            // order's last event no longer has to be repeated.
+            // The order had already ended here. The saga has now confirmed that, so stop resending
+            // the last event.
             order.setDueAt(null);
         } else {
             new BillingRules(order, batch)
@@ -220,8 +225,8 @@ public record LockedOrder(Order order, OrderBatch batch) {
         }
     }
 
-    /// Ends an order that was not paid or not collected in time. In the other statuses, it repeats
-    /// the event that the saga has not answered.
+    /// Handles the order's timeout. Ends an order that was not paid or collected in time, and
+    /// otherwise resends the event that the saga has not acknowledged.
     ///
     /// @throws IllegalStateException if the order has no reason to be due
     public void handleDue() {
@@ -276,8 +281,8 @@ public record LockedOrder(Order order, OrderBatch batch) {
         order.setDueAt(batch.askAgainAt());
     }
 
-    /// Cancels an order that was not shipped. If the saga is still deciding about the order, this
-    /// asks the saga to cancel it.
+    /// Cancels an unshipped order. If the saga is still processing it, this requests the
+    /// cancellation asynchronously. Idempotent.
     public CancellationOutcome cancel(Order.Cancellation wanted) {
         if (order.needsStaffFor(wanted)) {
             return new CancellationOutcome.NotPossible(order, PACKED);
@@ -299,9 +304,9 @@ public record LockedOrder(Order order, OrderBatch batch) {
                 : new CancellationOutcome.NotPossible(order, "The order is " + order.status());
     }
 
-    /// Takes wines that the merchant has cancelled out of the order, and cancels it if nothing that
-    /// can be paid for is left. An order with other wines stays as it is while it is undecided,
-    /// being paid, or paid and in doubt, so the caller tries again.
+    /// Removes wines that the merchant has cancelled, and cancels the order if nothing payable
+    /// remains. An order with other wines is left unchanged while it is undecided, being paid, or
+    /// paid and in doubt, so the caller must retry.
     public void cancelWines(List<ProductId> wines, Order.Cancellation why) {
         var held = order.linesLeft();
         var lines =
@@ -343,16 +348,16 @@ public record LockedOrder(Order order, OrderBatch batch) {
         }
     }
 
-    /// Deletes the address and all notes in the order of a deleted account, also those of its
-    /// adjustments and refunds.
+    /// Erases a deleted account's personal data (GDPR): the address and all notes, including those
+    /// on adjustments and refunds.
     public void erasePersonalData() {
         order.erasePersonalData();
         adjustments().eraseNotes();
         refunds().eraseNotes();
     }
 
-    /// Ends the order, and starts to return its money at once. The saga then releases the stock and
-    /// the coupon, and answers with [OrderCanceled].
+    /// Ends the order and immediately starts to void or refund its payment. The saga then releases
+    /// the stock and the coupon, and replies with [OrderCanceled].
     @Internal
     public void end(Order.Cancellation why) {
         end(why, why.reason() == CancelReason.CUSTOMER_REQUEST);

@@ -27,12 +27,14 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// A customer's order. Only the transaction that has locked it changes it, through [LockedOrder].
-/// It has the status and the bill. [BillingState], [OfflinePaymentState] and [Handover] have the
-/// rest by subject, and [OrderRevision] has its version.
+/// The order aggregate root. It holds the status and the bill, and delegates to [BillingState],
+/// [OfflinePaymentState], [Handover] and [OrderRevision]. Amounts are in minor units.
+///
+/// Mutable and not thread-safe. Only the transaction that holds its row lock may change it, through
+/// [LockedOrder].
 public final class Order {
 
-    /// The largest number of lines that a request may give for an order.
+    /// The maximum number of lines in an order request.
     public static final int LINES_MAX = 20;
 
     private final Placement placement;
@@ -40,9 +42,9 @@ public final class Order {
     private final OrderStatus statusBefore;
     private final OrderRevision revision;
 
-    /// Restores an order as it was stored.
+    /// Rehydrates a stored order.
     ///
-    /// @param state belongs to this order from now on
+    /// @param state the mutable state, which this order takes ownership of
     public Order(Placement placement, OrderState state) {
         this.placement = placement;
         this.state = state;
@@ -50,7 +52,7 @@ public final class Order {
         this.revision = new OrderRevision(state);
     }
 
-    /// Creates the order of a checkout, which the customer or a member of staff has filled in.
+    /// Creates an order from a customer's or staff member's checkout.
     public static Order placed(
             OrderId id,
             CustomerId customer,
@@ -97,7 +99,7 @@ public final class Order {
         return revision;
     }
 
-    /// Is called once, when the order is placed.
+    /// Called once, when the order is placed.
     @Internal
     public void agree(Conditions conditions) {
         state.conditions = conditions;
@@ -155,7 +157,7 @@ public final class Order {
         }
     }
 
-    /// @param askAgainAt null if the saga has ended
+    /// @param askAgainAt when to resend the event to the saga; null if the saga has ended
     @Internal
     public void end(CancelReason why, @Nullable Instant askAgainAt) {
         revision.edit().reason = why;
@@ -205,8 +207,8 @@ public final class Order {
         wakeIfDecided();
     }
 
-    /// Lets the timer start the payment as soon as the recorded money is enough, and end a reopened
-    /// order as soon as its bottles are gone, whichever change has made it so.
+    /// Triggers the timer when recorded payments cover the order, or when a reopened order has lost
+    /// its stock, whichever change caused it.
     @Internal
     public void wakeIfDecided() {
         var offline = offline();
@@ -279,7 +281,7 @@ public final class Order {
     /// caller's own, and otherwise as staff.
     ///
     /// @param note the reason in the caller's words
-    /// @param message for the customer; ignored if that is the caller
+    /// @param message the message for the customer; ignored if the caller is the customer
     public Cancellation cancellationBy(
             CustomerId caller, @Nullable String note, @Nullable String message) {
         return customerId().equals(caller)
@@ -296,7 +298,7 @@ public final class Order {
         return lines().stream().mapToInt(LineItem::quantity).reduce(0, Math::addExact);
     }
 
-    /// Returns the item of an offer from whose allotment a line draws, or null for the shelf.
+    /// Returns the offer item whose allotment a line draws from, or null for general stock.
     public @Nullable SaleId itemOf(LineItem line) {
         return line.itemId() == null ? saleId() : line.itemId();
     }
@@ -425,7 +427,7 @@ public final class Order {
         return offline().moneyMissing() > 0 ? FulfilmentHold.UNPAID : null;
     }
 
-    /// Returns the hold that the order has apart from any doubt, and from missing bottles or money.
+    /// Returns the stored hold, which excludes the in-doubt, stock shortage and underpayment holds.
     public @Nullable FulfilmentHold storedHold() {
         return state.hold;
     }
@@ -434,13 +436,13 @@ public final class Order {
         return state.isShort;
     }
 
-    /// Returns whether neither bottles nor money may leave the shop for this order, because its
-    /// records may be wrong.
+    /// Returns whether fulfilment and refunds are blocked because the order's records may be
+    /// inconsistent.
     public boolean isInDoubt() {
         return state.inDoubt;
     }
 
-    /// Returns when the winner of a ballot was mailed; null before that, and for other orders.
+    /// Returns when the ballot winner was emailed; null before that, and for other orders.
     public @Nullable Instant toldAt() {
         return state.toldAt;
     }
@@ -456,7 +458,7 @@ public final class Order {
     /// A member of staff, with the name at that time.
     public record Staff(CustomerId id, String name) {}
 
-    /// @param note only staff read it
+    /// @param note the internal note, for staff
     /// @param message what staff wrote for the customer
     public record Cancellation(
             CancelReason reason, @Nullable String note, @Nullable String message) {

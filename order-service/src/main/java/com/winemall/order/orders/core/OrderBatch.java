@@ -31,8 +31,11 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// The orders that one transaction works on: locked together, changed in memory, and stored
-/// together with the messages and calls that follow.
+/// The unit of work of one transaction. Its orders are locked together, changed in memory, and
+/// stored atomically with their outgoing messages (transactional outbox). Payment provider requests
+/// follow the commit.
+///
+/// Not thread-safe.
 public final class OrderBatch {
 
     @Internal public final Instant now;
@@ -45,7 +48,7 @@ public final class OrderBatch {
     @Internal public final BatchRows<OrderDispute> disputes;
     @Internal public final BatchRows<Withdrawal> withdrawals;
 
-    // These two read orders that are not locked, and that no rule may change.
+    // These two sources return unlocked orders, which are read-only.
     @Internal public final Source<Order> replacements;
     @Internal public final Source<Order> otherOrders;
 
@@ -64,7 +67,8 @@ public final class OrderBatch {
     private final Map<OrderId, Order> orders = new LinkedHashMap<>();
     private final Map<OrderId, PaymentRequest> requestsBefore = new HashMap<>();
 
-    /// The orders whose change a message of order-service or of the saga reports to programs.
+    /// The orders whose change already reaches integrations through an order event or a saga
+    /// outcome.
     final Set<OrderId> reported = new HashSet<>();
 
     private final Source<Order> boxes;
@@ -73,8 +77,8 @@ public final class OrderBatch {
     private @Nullable Boolean isShippingStopped;
 
     /// @param now the time of all changes, read after the orders were locked
-    /// @param ids for new adjustments, withdrawals and replacements
-    /// @param locked by the caller
+    /// @param ids the ID generator for new adjustments, withdrawals and replacements
+    /// @param locked the orders that the caller has locked
     public OrderBatch(
             Instant now,
             OrderSettings settings,
@@ -137,7 +141,8 @@ public final class OrderBatch {
         }
     }
 
-    /// Publishes what follows from all changes together. Call it once, after the last rule.
+    /// Publishes the events derived from the batch's net changes. Call it once, after the last
+    /// rule.
     public void finish() {
         for (var order : changedOrders()) {
             new PaymentRequestRules(order, this).reviseIfChanged(requestsBefore.get(order.id()));
@@ -171,8 +176,7 @@ public final class OrderBatch {
         return orders.values().stream().map(order -> new LockedOrder(order, this)).toList();
     }
 
-    /// Returns the time at which an event that is published now is sent again, unless the saga has
-    /// answered by then.
+    /// Returns the retry time for an event published now, should the saga not reply.
     @Internal
     public Instant askAgainAt() {
         return now.plus(settings.times().outcomeTimeout());
@@ -183,7 +187,7 @@ public final class OrderBatch {
         return closedDays.get();
     }
 
-    /// The source is asked once, so that all orders of a box or a file get the same answer.
+    /// Memoised, so that all orders in a box or a file see the same value.
     @Internal
     public boolean isShippingStopped() {
         if (isShippingStopped == null) {
@@ -292,14 +296,14 @@ public final class OrderBatch {
         return undone;
     }
 
-    /// Records that the stock has all units back that this order does not keep.
+    /// Records that all units this order does not keep have been restocked.
     @Internal
     public void partIsBack(Order order) {
         order.billing().countUnitsKept();
         partlyReturned.add(order);
     }
 
-    /// Returns the orders whose kept units were counted anew.
+    /// Returns the orders whose kept units were recounted.
     public List<Order> partlyReturned() {
         return partlyReturned;
     }
@@ -311,7 +315,7 @@ public final class OrderBatch {
         Collection<T> of(Set<OrderId> orders);
     }
 
-    /// @param boxes locks the orders in the boxes that these orders began
+    /// @param boxes the source that locks the orders in the boxes that the given orders started
     /// @param replacements the orders that replace bottles of the given ones
     /// @param orders the given orders themselves, without a lock
     /// @param shippingStop whether a data loss still waits for its audit

@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Creates the events about an order from its state, so a repeated event equals the first.
+/// Derives order events from the order's state, so a resent event equals the original. Stateless.
 @Internal
 public final class OrderEvents {
 
@@ -67,8 +67,8 @@ public final class OrderEvents {
                 Objects.equals(line.itemId(), order.saleId()) ? null : line.itemId());
     }
 
-    /// Asks the saga to undo an order that has ended. The saga of a reopened order has no deadline
-    /// any more, so it is asked to cancel.
+    /// Asks the saga to compensate an ended order. A reopened order's saga no longer has a
+    /// deadline, so it gets a cancellation request.
     public static OrderEvent ended(Order order, @Nullable String note) {
         var kept = order.cancellation();
         return order.status() == OrderStatus.TIMEOUT && !order.offline().isReopened()
@@ -144,7 +144,7 @@ public final class OrderEvents {
                 order.offline().isReopened() ? Boolean.TRUE : null);
     }
 
-    /// @param order may be newer than the adjustment
+    /// @param order the order, which may be newer than the adjustment
     public static OrderEvent reduced(Order order, Adjustment adjustment) {
         var left =
                 order.lines().stream()
@@ -167,7 +167,7 @@ public final class OrderEvents {
                 order.billing().basis().couponLapsed());
     }
 
-    /// @param adjustment that the refund is for; null for the refund of an order that has ended
+    /// @param adjustment the adjustment being refunded; null for an ended order's final refund
     public static OrderEvent refunded(
             Order order,
             long version,

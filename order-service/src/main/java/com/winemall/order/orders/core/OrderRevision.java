@@ -3,9 +3,9 @@ package com.winemall.order.orders.core;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// What one transaction has changed in an order. Every change goes through it, and it is the only
-/// place that raises the order's version: once for all changes that are stored together. Only a
-/// change that follows an event gets a further version, because consumers tell events apart by it.
+/// Dirty tracking and versioning for one order in one transaction. Every change goes through it,
+/// and the version is incremented once for all changes stored together. Only a change after an
+/// event gets another version, because consumers deduplicate events by version. Not thread-safe.
 @Internal
 public final class OrderRevision {
 
@@ -21,7 +21,7 @@ public final class OrderRevision {
         this.state = state;
     }
 
-    /// Is called by the batch that has locked or placed the order.
+    /// Called by the batch that locked or placed the order.
     void begin(Instant time) {
         now = time;
     }
@@ -56,17 +56,17 @@ public final class OrderRevision {
         return state;
     }
 
-    /// Notes a change that the customer sees in a row beside the order, such as a refund.
+    /// Records a customer-visible change in a related row, such as a refund.
     public void touch() {
         edit();
     }
 
-    /// Notes that an event has the present version.
+    /// Records that an event carries the current version.
     void published() {
         hasUnpublishedVersion = false;
     }
 
-    /// Raises the version above all that a lost transaction may have published.
+    /// Advances the version past any that a lost transaction may have published.
     public void skipLostVersions() {
         edit().version += LOST_VERSIONS_MAX;
     }
@@ -81,11 +81,11 @@ public final class OrderRevision {
     }
 
     public enum Change {
-        /// The order gets a new version and a new time, and is announced.
+        /// Updates the version and the timestamp, and notifies listeners.
         VISIBLE,
-        /// The order is not announced, because it changes again within moments.
+        /// Skips the notification, because another change follows within moments.
         TRANSIENT,
-        /// The order keeps its time, because the audit skips an order that has just changed.
+        /// Keeps the timestamp, because the audit skips recently changed orders.
         BY_AUDIT,
         /// The order is only stored, because no page and no other service waits for the change.
         INTERNAL

@@ -12,8 +12,8 @@ import com.winemall.settings.TimesToPay;
 import com.winemall.settings.Vat;
 import org.jspecify.annotations.Nullable;
 
-/// The settings that the rules depend on. The merchant changes some of them at run time, so beans
-/// take a `Supplier` of this record, and a batch of orders works with one version throughout.
+/// A snapshot of the settings that the rules depend on. The merchant can change some at run time,
+/// so beans inject a `Supplier` of this record, and each batch uses one snapshot throughout.
 public record OrderSettings(
         OrderTimes times,
         TimesToPay timesToPay,
@@ -23,7 +23,7 @@ public record OrderSettings(
         ConsumerLaw law,
         Vat vat) {
 
-    /// Returns what an order keeps of these settings if it is placed now.
+    /// Returns the conditions that an order placed now locks in.
     Conditions conditions(@Nullable Fulfilment wanted) {
         return new Conditions(
                 fulfilment.rateTo(wanted).orElseGet(this::homeRate),

@@ -16,8 +16,8 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The part of an order that changes. The fields are public so that a stored order can be restored.
-/// Afterwards only its [Order] has this object, and only the rules change it.
+/// An order's mutable state. The fields are public for rehydration only: afterwards its [Order]
+/// owns this object, and only the rules change it. Not thread-safe.
 ///
 /// A new field needs a line here, an accessor in [Order] or in the view of its subject, and two
 /// lines in `OrderRows`.

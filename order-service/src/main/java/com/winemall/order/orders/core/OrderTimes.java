@@ -2,12 +2,11 @@ package com.winemall.order.orders.core;
 
 import java.time.Duration;
 
-/// The times that all orders share. Only simulations use others than [#STANDARD].
+/// Timeouts shared by all orders. Only simulations deviate from [#STANDARD].
 ///
-/// @param waitMax how long an order is backordered at most
-/// @param outcomeTimeout how long an order waits for the saga's answer before its event is sent
-///   again
-/// @param backorderTimeout how long a backorder waits before its event is sent again
+/// @param waitMax the maximum backorder duration
+/// @param outcomeTimeout the wait for the saga's outcome before the event is resent
+/// @param backorderTimeout the resend interval for a backorder's event
 public record OrderTimes(Duration waitMax, Duration outcomeTimeout, Duration backorderTimeout) {
 
     public static final OrderTimes STANDARD =

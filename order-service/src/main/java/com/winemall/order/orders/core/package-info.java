@@ -1,6 +1,6 @@
-/// The rules of orders and of their money. They are plain Java, and are given the time and new ids.
-/// This package has the order and its transaction, and each subject has a package below it. Start
-/// reading at [com.winemall.order.orders.core.LockedOrder].
+/// The domain model of orders and payments. It is plain Java, with the time and new IDs passed in.
+/// This package has the order aggregate and its unit of work, and each subject has a subpackage.
+/// Start with [com.winemall.order.orders.core.LockedOrder].
 @NamedInterface("core")
 @NullMarked
 package com.winemall.order.orders.core;

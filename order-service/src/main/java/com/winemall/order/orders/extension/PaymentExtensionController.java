@@ -41,17 +41,16 @@ class PaymentExtensionController {
         this.longHolds = longHolds;
     }
 
-    /// Moves the payment deadline by one payment window, up to ten times, while no other order is
-    /// backordered for the wine. The customer's e-mail address has to be confirmed.
+    /// @param id the order ID
     @Operation(
-            summary = "Ask for more time to pay",
+            summary = "Request a payment extension",
             description =
                     """
-                    The customer's order gets a `paymentDueAt` that is one payment window later,
-                    even if that is at night. An order can be extended ten times. The answer is
-                    `OTHERS_WAIT` while the wine has backorders, and for orders of sale events. It
-                    is 503 if product-service has not answered within 5 s; the deadline then moves
-                    when its answer arrives.
+                    Extends `paymentDueAt` on the caller's order by one payment window, even if the
+                    new deadline falls at night. Allowed ten times per order, and requires a
+                    confirmed email address. Fails with `OTHERS_WAIT` if the wine has backorders or
+                    the order belongs to a sale. Returns 503 if product-service does not respond
+                    within 5 s; the deadline is then extended when it does.
                     """)
     @RolesAllowed("CUSTOMER")
     @CustomerAction
@@ -69,17 +68,16 @@ class PaymentExtensionController {
         return answer(id, extending.handle(new OrderId(id), caller.id()), caller);
     }
 
-    /// Moves the deadline to pay an order that is NOTPAYED, or to collect one that is READY. It
-    /// does not matter whether other customers wait for the wine. More time to pay needs a customer
-    /// whose e-mail address is confirmed.
+    /// @param id the order ID
     @Operation(
-            summary = "Give a customer more time to pay or to collect",
+            summary = "Extend an order's deadline",
             description =
                     """
-                    The order has to be `NOTPAYED` or `READY`, and gets a later `paymentDueAt` or
-                    `pickup.collectBy`. `until` is at most 90 days ahead, and a deadline never moves
-                    back. An unpaid order whose customer has not confirmed the e-mail address gets
-                    `CUSTOMER_NOT_CONFIRMED`, or 503 if user-service cannot tell.
+                    Extends `paymentDueAt` on a `NOTPAYED` order, or `pickup.collectBy` on a `READY`
+                    order, even if other customers are waiting for the wine. A deadline can only
+                    move later, to at most 90 days ahead. For an unpaid order, fails with
+                    `CUSTOMER_NOT_CONFIRMED` if the customer's email address is unconfirmed, or 503
+                    if user-service cannot check it.
                     """)
     @RolesAllowed({"CELLAR", "SUPPORT"})
     @ProblemCodes({
@@ -130,5 +128,8 @@ class PaymentExtensionController {
         };
     }
 
+    /// A request to extend a payment or pick-up deadline.
+    ///
+    /// @param until the new deadline, at most 90 days ahead
     record NewDeadline(@NotNull Instant until) {}
 }

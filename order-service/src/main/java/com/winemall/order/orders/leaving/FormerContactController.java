@@ -23,13 +23,14 @@ class FormerContactController {
         this.contacts = contacts;
     }
 
-    /// The shop has it only while it may owe the customer money.
+    /// @param id the customer ID
     @Operation(
-            summary = "Get the contact of a customer who has deleted the account",
+            summary = "Retrieve a deleted customer's contact details",
             description =
                     """
-                    The contact is kept only while a paid order has not arrived, a return is open,
-                    or a refund is open or can still fail.
+                    Contact details are retained only while the shop may owe the customer money: a
+                    paid order has not arrived, a return is open, or a refund is pending or can
+                    still fail.
                     """)
     @RolesAllowed("SUPPORT")
     @ProblemCodes("404 NOT_FOUND")

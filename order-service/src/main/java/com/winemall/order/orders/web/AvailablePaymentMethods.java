@@ -38,7 +38,7 @@ public class AvailablePaymentMethods {
 
     /// Ignores whether the order is to be collected, because the customer can still change that.
     ///
-    /// @param groups those of the order's customer
+    /// @param groups the customer's groups
     public Set<PaymentMethod> of(Order order, Set<CustomerGroupId> groups) {
         return settings.get().paymentMethodsFor(groups, methodsOfSale(order), provider.isSetUp());
     }

@@ -57,8 +57,10 @@ class CustomerOrderController {
         this.age = age;
     }
 
-    /// Lists the customer's orders, the newest first.
-    @Operation(summary = "List a customer's orders", description = "The newest order comes first.")
+    /// @param id the customer ID
+    @Operation(
+            summary = "List a customer's orders",
+            description = "Returns the customer's orders, newest first.")
     @RolesAllowed("SUPPORT")
     @GetMapping
     PageOf<OrderView> list(@PathVariable UUID id, @Valid Paging paging) {
@@ -68,15 +70,17 @@ class CustomerOrderController {
         return PageOf.of(page, paging, () -> orders.count(customer, null)).map(OrderView::forStaff);
     }
 
-    /// The order only sets wine aside. The customer gets a mail, and accepts the terms by paying.
+    /// @param id the customer ID
     @Operation(
-            summary = "Place an order for a customer who calls",
+            summary = "Place an order for a customer",
             description =
                     """
-                    This works like `POST /api/orders`, but without `termsVersion`, `confirmedAge`
-                    and `Prefer`. The order belongs to the customer, names the member of staff in
-                    `placedBy`, and has the same time to pay as a served backorder.
-                    `EMAIL_NOT_CONFIRMED` and `ADULT_CHECK_REQUIRED` are about the customer.
+                    Places an order on a customer's behalf, such as a phone order. Works like `POST
+                    /api/orders`, without `termsVersion`, `confirmedAge` and `Prefer`. The customer
+                    is notified by email, and accepts the terms by paying. The order records the
+                    staff member in `placedBy`, and has the same payment window as a filled
+                    backorder. `EMAIL_NOT_CONFIRMED` and `ADULT_CHECK_REQUIRED` refer to the
+                    customer.
                     """)
     @RolesAllowed("SUPPORT")
     @ProblemCodes({

@@ -18,9 +18,12 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// How a new order is to reach its customer.
+/// The pick-up or delivery choice for an order.
 ///
-/// @param note to the courier
+/// @param type the fulfilment method
+/// @param storeId the store ID, for pick-up
+/// @param address the address, for delivery
+/// @param note the delivery instructions for the courier
 public record NewFulfilment(
         @NotNull Fulfilment.Type type,
         @Nullable UUID storeId,
@@ -86,9 +89,17 @@ public record NewFulfilment(
         return ProblemException.invalid(field, "must be the id of a store in GET /api/stores");
     }
 
-    /// @param phone as it is dialled in the address's or the shop's country, or with `+`
-    /// @param postalCode required in countries that have post codes, and stored as they write it
-    /// @param country the shop's if absent
+    /// A delivery address in a request.
+    ///
+    /// @param recipient the recipient's name
+    /// @param phone the recipient's phone number, in international format or the national format of
+    ///   the destination or the shop's country
+    /// @param postalCode the postal code; required in countries that use one, and normalised to
+    ///   their format
+    /// @param line1 the first address line
+    /// @param line2 the second address line
+    /// @param town the town or city; absent where it is part of the first line, as in Korea
+    /// @param country the ISO 3166-1 alpha-2 country code; defaults to the shop's country
     @Schema(name = "NewAddress")
     public record Address(
             @NotBlank @Size(max = 100) String recipient,

@@ -14,11 +14,16 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// The body of `POST /api/orders`.
+/// A request to place an order.
 ///
-/// @param confirmedAge the age that the customer has confirmed to have reached
-/// @param termsVersion of the merchant's terms that the customer was shown; by default those in
-///   force
+/// @param lines the line items
+/// @param couponCode the coupon code to apply
+/// @param whenOutOfStock what to do if stock is insufficient: `CANCEL` (the default), or `RESERVE`
+///   to place a backorder
+/// @param fulfilment the pick-up or delivery choice
+/// @param termsVersion the version of the terms of sale shown to the customer; defaults to the
+///   current version
+/// @param confirmedAge the minimum age that the customer confirmed, in years
 record NewOrder(
         @NotNull @Size(min = 1, max = Order.LINES_MAX) List<@NotNull @Valid Line> lines,
         @Nullable @Size(min = 1, max = 64) String couponCode,
@@ -29,7 +34,12 @@ record NewOrder(
 
     static final int QUANTITY_MAX = 999;
 
-    /// @param shownPrice in minor units, of one unit, as the customer has seen it
+    /// A line item in a new order.
+    ///
+    /// @param productId the product ID
+    /// @param quantity the number of units (bottles or cases)
+    /// @param shownPrice the unit price shown to the customer, in minor units of the shop's
+    ///   currency
     record Line(
             @NotNull UUID productId,
             @Min(1) @Max(NewOrder.QUANTITY_MAX) int quantity,

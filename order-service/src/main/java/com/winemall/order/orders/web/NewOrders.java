@@ -57,7 +57,7 @@ class NewOrders {
         this.clock = clock;
     }
 
-    /// @param placedBy null if the customer orders
+    /// @param placedBy the staff member, or null if the customer places the order
     /// @throws ProblemException if the shop does not offer its fulfilment, or has no such terms
     Order of(NewOrder body, CustomerId customer, Order.@Nullable Staff placedBy) {
         // The customer of an order by staff accepts the terms when paying.

@@ -86,22 +86,20 @@ class OfflinePaymentController {
         this.settings = settings;
     }
 
-    /// The order stays NOTPAYED, and its bottles are kept until its new deadline. Choosing again
-    /// does not move that deadline. Support can choose for a customer, whatever that customer's
-    /// groups and limits are. The customer's e-mail address has to be confirmed.
+    /// @param id the order ID
     @Operation(
-            summary = "Choose to pay at pick-up or by transfer",
+            summary = "Select an offline payment method",
             description =
                     """
-                    The order's customer or `SUPPORT` chooses an offline payment, `AT_PICKUP` or
-                    `TRANSFER`, and the order stays `NOTPAYED`. With `AT_PICKUP` the customer gets
-                    `pickupCode`, and the order cannot be sent. Groups and limits do not bind
-                    `SUPPORT`. After five choices, the answer is `WAY_NOT_OFFERED`.
+                    The order's customer or `SUPPORT` selects `AT_PICKUP` or `TRANSFER`, and the
+                    order stays `NOTPAYED`. With `AT_PICKUP`, the customer gets a `pickupCode` and
+                    the order cannot be shipped. Group restrictions and limits do not apply to
+                    `SUPPORT`. After five selections, fails with `WAY_NOT_OFFERED`.
 
-                    Only the first choice moves `paymentDueAt`, and extensions are refused
-                    afterwards. The answer is 503 until the stock is held for longer. That choice
-                    needs a confirmed e-mail address: without one, the customer gets
-                    `EMAIL_NOT_CONFIRMED`, and `SUPPORT` gets `CUSTOMER_NOT_CONFIRMED`.
+                    Only the first selection moves `paymentDueAt`, and later extension requests are
+                    rejected. Returns 503 until the stock reservation has been extended. The first
+                    selection requires a confirmed email address; otherwise the customer gets
+                    `EMAIL_NOT_CONFIRMED` and `SUPPORT` gets `CUSTOMER_NOT_CONFIRMED`.
                     """)
     @RolesAllowed({"CUSTOMER", "CELLAR", "SUPPORT"})
     @CustomerAction
@@ -204,10 +202,15 @@ class OfflinePaymentController {
         return order.customerId().equals(caller.id());
     }
 
-    /// @param fulfilment the pick-up or delivery that the customer has just chosen
-    /// @param termsVersion that the customer was shown, if the order began without a checkout
-    /// @param confirmedAge the age that the customer has confirmed to have reached
-    /// @param shownTotal the total that the customer agreed to, in minor units
+    /// A request to pay an order at pick-up or by bank transfer.
+    ///
+    /// @param way the offline payment method: `AT_PICKUP` or `TRANSFER`
+    /// @param fulfilment a pick-up or delivery choice to save in the same request
+    /// @param termsVersion the version of the terms of sale shown to the customer, for an order
+    ///   created without a checkout
+    /// @param confirmedAge the minimum age that the customer confirmed, in years
+    /// @param shownTotal the total that the customer agreed to, in minor units of the shop's
+    ///   currency
     @Schema(name = "WayChoice")
     record PaymentMethodChoice(
             @NotNull PaymentMethod way,

@@ -35,6 +35,8 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
+/// The order endpoints. Placing an order starts its saga asynchronously. A client can wait for the
+/// outcome with `Prefer: wait` (RFC 7240), and retry safely with an `Idempotency-Key`.
 @RestController
 @RequestMapping("/api/orders")
 class OrderController {
@@ -52,42 +54,43 @@ class OrderController {
         this.watchers = watchers;
     }
 
-    /// Accepts an order. The saga then decides in the background; with `Prefer: wait` the answer
-    /// waits for its decision.
+    /// @param prefer the time to wait for the order's outcome, in seconds, such as `wait=5`; at
+    ///   most 30
     @Operation(
             summary = "Place an order",
             description =
                     """
-                    The answer has the order, which is `PENDING` while the saga decides, and its
-                    `Location`. With the header `Prefer: wait=5`, the call waits that many seconds
-                    for the decision, at most 30. An order has 1 to 20 lines, each with a quantity
-                    of 1 to 999.
+                    Returns the new order and its `Location`. The order is `PENDING` while the saga
+                    processes it asynchronously. Send `Prefer: wait=5` to wait up to that many
+                    seconds for the outcome (maximum 30).
 
-                    `whenOutOfStock` is `CANCEL` (the default) or `RESERVE`, which makes the order a
-                    backorder, allows only one line, and needs a confirmed e-mail address. The
-                    coupon of a backorder is checked at once, and is redeemed when the order is
-                    served if it is still valid then.
+                    **Items.** An order has 1 to 20 lines of 1 to 999 units each. `whenOutOfStock:
+                    "RESERVE"` allows a backorder, which is limited to one line and requires a
+                    confirmed email address. A backorder's coupon is validated immediately, and
+                    redeemed when the order is filled if it is still valid.
 
-                    `fulfilment` is `{type:"PICKUP",storeId}` or `{type:"DELIVERY",address,note}`;
-                    without it, staff decide. The country defaults to the shop's, and `note` is for
-                    the courier. `postalCode` is required in countries that have postal codes, has
-                    to have their format, and is stored as they write it. `phone` has to be a valid
-                    number as dialled in that country or in the shop's.
+                    **Fulfilment.** `fulfilment` is `{type:"PICKUP",storeId}` or
+                    `{type:"DELIVERY",address,note}`. If it is omitted, staff decide. The country
+                    defaults to the shop's. `postalCode` is required in countries that use one, and
+                    is validated and normalised. `phone` must be valid when dialled from the
+                    destination or the shop's country.
 
-                    `termsVersion` has to be one of the `versions` of `GET /api/shop/terms`, here
-                    and at the payment. Without it, the order stores the version that is in force.
-                    An order of a sale or by staff gets its version when its payment begins or a
-                    payment method is chosen. If `GET /api/shop` has an `ageToConfirm`, ask the
-                    buyer to confirm that age, and send it as `confirmedAge` (18 to 25) here or with
-                    the payment session. The order keeps the first one, and no call is refused for
-                    lacking it.
+                    **Terms.** Here and at payment, `termsVersion` must be one of the `versions`
+                    from `GET /api/shop/terms`, and defaults to the current one. Sale orders and
+                    orders placed by staff get their version when payment starts or a payment method
+                    is selected.
 
-                    - `RESERVATION_LIMIT_REACHED` has `max` and `reserved`: the customer would have
-                      more bottles or cases of a wine on backorder than the shop allows, which is 12
-                      by default.
-                    - `UNPAID_LIMIT_REACHED` has `unpaid` and `limit`, both in bottles.
-                    - `ORDERING_PAUSED` has `until`, and follows several orders that ended unpaid.
-                    - `FULFILMENT_NOT_POSSIBLE` means that the shop does not offer that fulfilment.
+                    **Age.** If `GET /api/shop` returns `ageToConfirm`, ask the buyer to confirm
+                    that age, and send it as `confirmedAge` (18 to 25) here or with the payment
+                    session. The field is optional, and the order keeps the first value.
+
+                    - `RESERVATION_LIMIT_REACHED` (with `max` and `reserved`): the customer would
+                      exceed the backorder limit for the wine, 12 bottles or cases by default.
+                    - `UNPAID_LIMIT_REACHED` (with `unpaid` and `limit`): the customer would exceed
+                      the limit on unpaid bottles.
+                    - `ORDERING_PAUSED` (with `until`): several of the customer's orders ended
+                      unpaid.
+                    - `FULFILMENT_NOT_POSSIBLE`: the shop does not offer the fulfilment method.
                     """)
     @RolesAllowed("CUSTOMER")
     @ProblemCodes({
@@ -137,7 +140,7 @@ class OrderController {
         return answer.body(OrderView.of(order));
     }
 
-    /// A repeated request with `Prefer: wait` also waits for the saga's decision.
+    /// A retry with `Prefer: wait` also waits for the saga's decision.
     private ResponseEntity<?> awaitDecision(ResponseEntity<?> earlier, Duration timeout) {
         var location = Objects.requireNonNull(earlier.getHeaders().getLocation()).getPath();
         var id = new OrderId(UUID.fromString(location.substring(location.lastIndexOf('/') + 1)));
@@ -149,6 +152,7 @@ class OrderController {
         }
     }
 
+    /// @param status the order status to filter by
     @RolesAllowed("CUSTOMER")
     @GetMapping
     PageOf<OrderView> own(
@@ -160,31 +164,26 @@ class OrderController {
         return PageOf.of(page, paging, () -> orders.count(caller.id(), status)).map(OrderView::of);
     }
 
+    /// @param id the order ID
     @Operation(
-            summary = "Get an order",
+            summary = "Retrieve an order",
             description =
                     """
-                    A customer can read only their own orders. `docs/http-api.md` explains the
-                    statuses.
+                    Customers can retrieve only their own orders. See `docs/http-api.md` for the
+                    order statuses.
 
-                    - Until stock is reserved, the lines have no names, and their prices are 0.
-                      `name` and `nameKo` are the wine's `title` and `titleKo` at that moment.
-                    - If a wine is sold in cases, its line has `packSize`, which is the number of
-                      bottles in a case. Its `quantity` and `unitPrice` then refer to whole cases.
-                    - `shownPrice` is the unit price that the customer saw, and is present only if
-                      the price has risen. A line's `discount` is its share of the coupon's
-                      discount.
-                    - Cancelled and refunded bottles are removed from `lines`, and `total` is the
-                      cost of the remaining ones. Once that has happened to a paid bottle, `bought`
-                      lists the `quantity` that was paid for of each wine, and how much of it was
-                      `refunded`. An order that has ended keeps its last `lines`.
-                    - An order that has left the shop keeps its status when all its bottles or all
-                      its money are refunded, and gets `refunded: true`.
-                    - With a `hold`, the order is not sent or handed over.
-                    - Only the order's customer sees `pickupCode`. `postalCode` is empty if the
-                      address has no postal code.
-                    - An order has `directPayment` once an offline payment is chosen. Only staff get
-                      its `entries`, and `inDoubt: true` while the audit names the order.
+                    - Until stock is reserved, lines have no names and their prices are 0. `name`
+                      and `nameKo` are snapshots of the wine's `title` and `titleKo` at reservation.
+                    - For a wine sold by the case, `packSize` is the number of bottles per case, and
+                      `quantity` and `unitPrice` refer to cases.
+                    - Cancelled and refunded items are removed from `lines` and `total`. If they
+                      were paid for, `bought` lists each wine's original `quantity` and `refunded`
+                      units. An ended order keeps its last `lines`.
+                    - A shipped or collected order keeps its status when all its items or its full
+                      amount are refunded, and gets `refunded: true`.
+                    - An order with a `hold` cannot be shipped or collected.
+                    - Only the order's customer sees `pickupCode`. Only staff see `entries` and
+                      `inDoubt` in `directPayment`.
                     """)
     @RolesAllowed(AccessRules.ANY_TOKEN)
     @ProblemCodes("404 ORDER_NOT_FOUND")

@@ -28,30 +28,57 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// An order in answers. Amounts are in minor units.
+/// An order.
 ///
-/// @param bought all that was paid for; present once some of it was cancelled or refunded
-/// @param keptForBox what a cancelled order pays for the delivery of the rest of its box
-/// @param minimumBottles that must remain if the customer cancels lines; absent if there is none
-/// @param confirmedAge the age that the customer has confirmed to have reached
-/// @param termsVersion of the merchant's terms that the customer was shown, or else that were in
-///   force
-/// @param conditions under which it was placed; may be absent in the answer that accepts it
-/// @param placedBy the member of staff who placed it at the customer's request
-/// @param pickupCode for the customer of an order that is READY or is paid at the counter. Staff
-///   ask the customer for it.
-/// @param hold why it is not sent or handed over
-/// @param addressChangedAt when address or note were last changed after the payment
-/// @param packedAt when the order was packed; the address cannot change after that
-/// @param boxId the order with which its box began, if orders travel together
-/// @param contentsChangedAt when bottles were taken out of the paid order; it does not leave the
-///   shop until staff have packed it again
-/// @param couponLapsed true if the order has become too small for its coupon; else absent
-/// @param replaces the order whose bottles this one replaces at no charge
-/// @param refunded true if it was refunded in full after it had left the shop; else absent
-/// @param cancellationMessage what staff wrote for the customer when they cancelled it
-/// @param cancellationNote what staff wrote for their colleagues; in answers to staff only
-/// @param customerId in answers to staff only
+/// @param id the order ID
+/// @param status the order status. `PENDING`: being processed. `RESERVED`: on backorder.
+///   `NOTPAYED`: awaiting payment. `PAYING`: payment in progress. `PREPARING`: paid. `SHIPPING`:
+///   shipped. `READY`: ready for pick-up
+/// @param reason why the order ended without being fulfilled
+/// @param lines the current line items. An ended order keeps its last items
+/// @param bought all items that were paid for; present once any of them is cancelled or refunded
+/// @param couponCode the order's coupon code
+/// @param subtotal the item total before discount and delivery, in minor units of the shop's
+///   currency
+/// @param discount the coupon discount, in minor units of the shop's currency
+/// @param deliveryCost the delivery cost, in minor units of the shop's currency
+/// @param total the order total, in minor units of the shop's currency
+/// @param keptForBox the amount withheld from a cancelled order to cover delivery of the rest of
+///   its box, in minor units of the shop's currency
+/// @param paymentDueAt the payment deadline
+/// @param directPayment the offline payment details; present once payment at pick-up or by bank
+///   transfer is selected
+/// @param position the position in the backorder queue
+/// @param eventId the sale ID; absent for catalogue orders
+/// @param minimumBottles the number of bottles that must remain if the customer cancels items;
+///   absent if there is no minimum
+/// @param shipment the carrier and tracking details, once shipped
+/// @param fulfilment the pick-up or delivery choice
+/// @param pickup the pick-up deadline and handover details
+/// @param pickupCode the code to present at the store, for an order that is ready or is paid at
+///   pick-up; visible only to the customer
+/// @param termsVersion the version of the terms of sale shown to the customer, or otherwise in
+///   force at the time
+/// @param confirmedAge the minimum age that the customer confirmed, in years
+/// @param conditions the conditions in force when the order was placed; may be absent from the
+///   response that creates the order
+/// @param placedBy the staff member who placed the order on the customer's behalf
+/// @param hold why fulfilment is blocked. `REVIEW`: related to another customer's order.
+///   `IN_DOUBT`: flagged by reconciliation or the audit. `SHORT`: its stock was sold at the point
+///   of sale. `UNPAID`: its payment entry was voided
+/// @param addressChangedAt when the address or delivery instructions last changed after payment
+/// @param packedAt when the order was packed, which locks its address
+/// @param boxId the ID of the first order in the box, if orders ship together
+/// @param contentsChangedAt when items were removed from the paid order, which must then be
+///   repacked
+/// @param couponLapsed true if the order has fallen below its coupon's minimum; otherwise absent
+/// @param replaces the original order's ID, if this is a free replacement
+/// @param refunded true if the order was fully refunded after shipment or pick-up; otherwise absent
+/// @param cancellationMessage the cancellation message from staff to the customer
+/// @param cancellationNote the internal cancellation note; staff only
+/// @param placedAt when the order was placed
+/// @param updatedAt when the order last changed
+/// @param customerId the customer ID; staff only
 public record OrderView(
         OrderId id,
         OrderStatus status,
@@ -150,13 +177,17 @@ public record OrderView(
                 forStaff ? order.customerId() : null);
     }
 
-    /// @param received what staff have recorded, less the surplus that they have given back
-    /// @param missing what the customer still has to pay
-    /// @param surplus what staff have to give back
-    /// @param entries in answers to staff only
-    /// @param inDoubt true in answers to staff while the audit names the order, even an ended one
-    /// @param reinstates the lapsed order whose late money this one got
-    /// @param reinstatedAs the order to which the money of this lapsed one has moved
+    /// An order's offline payment: at pick-up or by bank transfer.
+    ///
+    /// @param way the offline payment method
+    /// @param received the amount recorded, less repaid overpayments, in minor units of the shop's
+    ///   currency
+    /// @param missing the outstanding balance, in minor units of the shop's currency
+    /// @param surplus the overpayment that staff must repay, in minor units of the shop's currency
+    /// @param entries the recorded payments and repayments; staff only
+    /// @param inDoubt true while the audit flags the order, even after it has ended; staff only
+    /// @param reinstates the ID of the expired order whose late payment moved to this order
+    /// @param reinstatedAs the ID of the order that this expired order's payment moved to
     @Schema(name = "DirectPayment")
     public record OfflinePaymentView(
             PaymentMethod way,
@@ -184,7 +215,11 @@ public record OrderView(
         }
     }
 
-    /// @param trackingNumber of the first parcel
+    /// An order's shipment.
+    ///
+    /// @param carrier the carrier name
+    /// @param trackingNumber the first parcel's tracking number
+    /// @param parcels all parcels in the shipment
     @Schema(name = "Shipment")
     public record ShipmentView(String carrier, String trackingNumber, List<Parcel> parcels) {
 
@@ -196,7 +231,12 @@ public record OrderView(
         }
     }
 
-    /// @param handedOverBy the member of staff who checked the customer's identity document
+    /// An order's pick-up details.
+    ///
+    /// @param storeId the pick-up store ID
+    /// @param collectBy the pick-up deadline
+    /// @param collectedAt when the order was collected
+    /// @param handedOverBy the staff member who checked the customer's identity document
     public record PickupView(
             StoreId storeId,
             Instant collectBy,
@@ -216,11 +256,18 @@ public record OrderView(
         }
     }
 
-    /// @param title the wine's title when its stock was reserved
-    /// @param discount the line's share of the order's discount
-    /// @param shownPrice the price of one unit that the customer was shown; present only if it was
-    ///   lower than the unit price
-    /// @param packSize the bottles in one unit; absent for single bottles
+    /// An order line item.
+    ///
+    /// @param productId the product ID
+    /// @param title the wine's name when stock was reserved
+    /// @param unitPrice the unit price, in minor units of the shop's currency
+    /// @param quantity the number of units (bottles or cases)
+    /// @param amount the line total before discount, in minor units of the shop's currency
+    /// @param discount the line's share of the order discount, in minor units of the shop's
+    ///   currency
+    /// @param shownPrice the unit price shown to the customer, in minor units of the shop's
+    ///   currency; present only if it was lower than the actual price
+    /// @param packSize the number of bottles per unit; absent for single bottles
     public record LineView(
             ProductId productId,
             @JsonIgnore @Nullable LocalizedText title,
@@ -245,9 +292,15 @@ public record OrderView(
         }
     }
 
-    /// @param deliveryCost of one bottle in the order's zone, in minor units
-    /// @param vatPercent of the place that the order goes to
-    /// @param export true if the order is free of VAT because it is exported; else absent
+    /// The delivery, VAT and return conditions that apply to an order.
+    ///
+    /// @param deliveryCost the delivery cost for one bottle in the order's zone, in minor units of
+    ///   the shop's currency
+    /// @param deliveryFreeFrom the free delivery threshold, in minor units of the shop's currency;
+    ///   absent if there is none
+    /// @param vatPercent the destination's VAT rate, as a percentage
+    /// @param export true for a VAT-exempt export; otherwise absent
+    /// @param withdrawalDays the return period, in days
     @Schema(name = "Conditions")
     public record AgreedConditions(
             long deliveryCost,
@@ -266,9 +319,14 @@ public record OrderView(
         }
     }
 
-    /// @param quantity the units that were paid for
-    /// @param refunded those of them that were cancelled or refunded since
-    /// @param packSize the bottles in one unit; absent for single bottles
+    /// A line item as originally paid for.
+    ///
+    /// @param productId the product ID
+    /// @param title the wine's name when stock was reserved
+    /// @param unitPrice the unit price, in minor units of the shop's currency
+    /// @param quantity the number of units paid for
+    /// @param refunded the number of units since cancelled or refunded
+    /// @param packSize the number of bottles per unit; absent for single bottles
     public record BoughtLine(
             ProductId productId,
             @JsonIgnore @Nullable LocalizedText title,

@@ -11,9 +11,11 @@ import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// An [OfferedMethod] in the request that saves the settings or the plan of a sale.
+/// A payment method to offer in the shop or in a sale.
 ///
-/// @param groupIds absent or empty for all customers
+/// @param way the payment method: online (`PROVIDER`), at pick-up, or by bank transfer
+/// @param groupIds the IDs of the customer groups that can use the method; absent or empty for all
+///   customers
 @Schema(name = "WayForm")
 public record PaymentMethodForm(
         @NotNull PaymentMethod way, @Nullable @Size(max = 50) List<@NotNull UUID> groupIds) {

@@ -8,8 +8,8 @@ final class PhoneNumbers {
 
     private PhoneNumbers() {}
 
-    /// @param country from which the number is dialled, in two letters (ISO 3166-1). A number with
-    ///   `+` and its country code is valid from any country.
+    /// @param country the ISO 3166-1 alpha-2 code of the country dialled from. Numbers in
+    ///   international format are valid from any country
     static boolean isValidFrom(String country, String typed) {
         var numbers = PhoneNumberUtil.getInstance();
         try {

@@ -18,7 +18,7 @@ final class Preference {
 
     private Preference() {}
 
-    /// @param header `Prefer`, which may contain other preferences
+    /// @param header the `Prefer` header value, which may contain other preferences
     /// @return at most 30 seconds; null without this preference
     static @Nullable Duration wait(@Nullable String header) {
         if (header == null) {

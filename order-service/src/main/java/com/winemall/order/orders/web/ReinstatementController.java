@@ -75,23 +75,21 @@ class ReinstatementController {
         this.clock = clock;
     }
 
-    /// Moves the order's money to a new order with the same wines and prices, and answers with that
-    /// one after waiting a few seconds for its payment. It takes only bottles that no order,
-    /// backorder or sale claims. A repeated call answers with the same order.
+    /// @param id the order ID
     @Operation(
-            summary = "Fill a lapsed order whose money has come late",
+            summary = "Reinstate an expired order",
             description =
                     """
-                    The answer comes after up to 5 s, and is a new order that has the wines, prices
-                    and money of the lapsed one. Read its `status`, because the saga can refuse it.
-                    `directPayment.reinstatedAs` and `reinstates` link the two, and a repeated call
-                    answers with the same order.
+                    After a late payment, creates a new order with the expired order's wines, prices
+                    and payments, using only uncommitted stock. Waits up to 5 s; check the new
+                    order's `status`, because the saga can reject it. `directPayment.reinstatedAs`
+                    and `reinstates` link the two orders. The request is idempotent, and a rejected
+                    request records nothing.
 
-                    A refusal records nothing. A wine that is off sale causes
-                    `NO_STOCK_TO_REINSTATE`, too. The answer is `NOT_REINSTATABLE` if the order has
-                    not lapsed within the last 30 days, is on hold or is not covered by its money,
-                    if the stock cannot be looked up, or if its customer's account is deleted or
-                    blocked.
+                    - `NO_STOCK_TO_REINSTATE`: a wine is out of stock or off sale.
+                    - `NOT_REINSTATABLE`: the order did not expire in the last 30 days, is on hold
+                      or is underpaid; the stock lookup failed; or the customer's account is deleted
+                      or blocked.
                     """)
     @RolesAllowed({"CELLAR", "SUPPORT"})
     @ProblemCodes({
@@ -154,11 +152,17 @@ class ReinstatementController {
         return order.status() == OrderStatus.PENDING || order.status() == OrderStatus.PAYING;
     }
 
-    /// @param payment money to record in the same step; absent if all of it is recorded
+    /// A request to reinstate an expired order.
+    ///
+    /// @param payment a payment to record in the same request; omit if the full amount is already
+    ///   recorded
     record Reinstatement(@Nullable @Valid LatePayment payment) implements StrictBody {}
 
-    /// @param id is made by the client; the same id again records nothing
-    /// @param amount in minor units
+    /// An offline payment received after the order expired.
+    ///
+    /// @param id a client-generated entry ID, which makes the request idempotent
+    /// @param means how the money was paid
+    /// @param amount the amount received, in minor units of the shop's currency
     record LatePayment(
             @NotNull UUID id,
             @NotNull MoneyEntry.Means means,

@@ -52,12 +52,13 @@ class UnpaidLimitController {
         this.clock = clock;
     }
 
+    /// @param id the customer ID
     @Operation(
-            summary = "Get how many unpaid bottles a customer may have",
+            summary = "Retrieve a customer's unpaid bottle limit",
             description =
                     """
-                    The limit applies to the bottles of all unpaid orders, and 0 means that there is
-                    none. Orders that staff place or grant may exceed it.
+                    The limit applies across all unpaid orders; 0 means no limit. Orders placed or
+                    granted by staff can exceed it.
                     """)
     @RolesAllowed("SUPPORT")
     @GetMapping
@@ -66,9 +67,10 @@ class UnpaidLimitController {
                 limits.unpaidBottlesMax(), raised.of(new CustomerId(id)).orElse(null));
     }
 
+    /// @param id the customer ID
     @Operation(
-            summary = "Raise a customer's limit of unpaid bottles",
-            description = "The new limit has to be above the shop's limit.")
+            summary = "Raise a customer's unpaid bottle limit",
+            description = "The new limit must exceed the shop-wide limit.")
     @RolesAllowed("ADMIN")
     @ProblemCodes("404 CUSTOMER_NOT_FOUND")
     @PutMapping
@@ -97,9 +99,13 @@ class UnpaidLimitController {
         return find(id);
     }
 
+    /// @param id the customer ID
     @Operation(
-            summary = "Apply the shop's limit of unpaid bottles to a customer again",
-            description = "The customer's raised limit is removed.")
+            summary = "Reset a customer's unpaid bottle limit",
+            description =
+                    """
+                    Removes the customer-specific limit, so that the shop-wide limit applies.
+                    """)
     @RolesAllowed("ADMIN")
     @DeleteMapping
     @ResponseStatus(HttpStatus.NO_CONTENT)
@@ -111,9 +117,14 @@ class UnpaidLimitController {
                 .log("limit of unpaid bottles reset");
     }
 
-    /// @param shopBottlesMax the limit of all customers; 0 if there is none
-    /// @param raised absent unless this customer has a limit of their own
+    /// The limits on a customer's unpaid bottles.
+    ///
+    /// @param shopBottlesMax the shop-wide limit in bottles; 0 for no limit
+    /// @param raised the customer-specific limit, if any
     record UnpaidLimit(int shopBottlesMax, @Nullable RaisedLimit raised) {}
 
+    /// A request to raise a customer's limit on unpaid bottles.
+    ///
+    /// @param bottlesMax the new limit in bottles, which must exceed the shop-wide limit
     record NewUnpaidLimit(@Min(1) @Max(100_000) int bottlesMax) {}
 }

@@ -43,13 +43,13 @@ class DisputeController {
         this.refunds = refunds;
     }
 
-    /// The open disputes, or all of one order.
+    /// @param orderId the order ID to filter by, which also includes resolved disputes
     @Operation(
-            summary = "List disputed payments",
+            summary = "List disputes",
             description =
                     """
-                    The call lists the open disputes with the nearest deadline first or, with
-                    `orderId`, all disputes of that order.
+                    Returns open payment disputes, earliest deadline first, or all disputes for one
+                    order.
                     """)
     @RolesAllowed({"SUPPORT", "ACCOUNTING"})
     @GetMapping("/api/payments/disputes")
@@ -62,12 +62,13 @@ class DisputeController {
                 () -> disputes.count(orderId));
     }
 
-    /// Records what the bank has decided, for providers that do not report it.
+    /// @param orderId the disputed order's ID
     @Operation(
-            summary = "Record the bank's decision about a dispute",
+            summary = "Record a dispute's outcome",
             description =
                     """
-                    This records `LOST` or `CLOSED` if the provider does not report the decision.
+                    Records the bank's decision as `LOST` or `CLOSED`, for providers that do not
+                    report it.
                     """)
     @RolesAllowed("SUPPORT")
     @ProblemCodes({"403 OWN_ORDER", "409 NOT_DISPUTED"})
@@ -86,5 +87,9 @@ class DisputeController {
         refunds.lookNow(order);
     }
 
+    /// The outcome of a payment dispute.
+    ///
+    /// @param status the bank's decision: `LOST` for a chargeback, or `CLOSED` if the shop keeps
+    ///   the payment
     record Decision(@NotNull DisputeStatus status) implements StrictBody {}
 }

@@ -84,7 +84,8 @@ public final class ProviderClient {
         }
     }
 
-    /// @param status 200 for any success; 503 also if nothing was sent; 0 if there was no answer
+    /// @param status the HTTP status: 200 for any success, 503 also if the request was not sent,
+    ///   and 0 if there was no response
     /// @param body the null node if it is not JSON
     public record Reply(int status, JsonNode body) {
 

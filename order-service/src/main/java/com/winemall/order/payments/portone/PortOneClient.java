@@ -64,7 +64,7 @@ final class PortOneClient {
         return http.send(it -> it.get().uri("/payments/{id}?storeId={storeId}", id, storeId));
     }
 
-    /// @param key of this call among those for the payment; a repeated call has the same one
+    /// @param key the idempotency key, unique within the payment and reused on retries
     Reply post(String id, String operation, String key, Object body) {
         return http.send(it ->
                 it.post()

@@ -8,7 +8,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /// The settings for PortOne. Its console shows the secrets, the store's id and the channel's key.
 /// If PortOne is the provider, the service does not start without them.
 ///
-/// @param channelKey of a channel with manual confirmation
+/// @param channelKey the key of a channel configured for manual confirmation
 /// @param payMethod what its window offers: `CARD`, or `EASY_PAY` for a wallet's own channel
 /// @param cashReceipt the kind of cash receipt that is passed to the window. Some payment companies
 ///   require it, and others refuse it.

@@ -10,12 +10,18 @@ import com.winemall.order.orders.core.payments.PaymentStatus;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// A payment about which the provider's ledger and ours disagree.
+/// A discrepancy between the provider's ledger and the shop's payment records.
 ///
-/// @param status ours; null if we have no payment for the order
-/// @param amount ours, in minor units
-/// @param providerAmount in minor units
-/// @param reference the provider's own id of the payment
+/// @param orderId the order ID
+/// @param kind the discrepancy type. `UNKNOWN_HERE`: the shop has no record of the payment.
+///   `MONEY_MISSING`: the provider has no funds for a paid order. `MONEY_RETURNED`: the provider
+///   refunded an order that still counts as paid. `MONEY_LEFT`: the provider holds funds that it
+///   should not
+/// @param status the payment status in the shop; absent if the shop has no payment for the order
+/// @param amount the amount recorded by the shop, in minor units of the shop's currency
+/// @param providerMoney the payment status at the provider
+/// @param providerAmount the amount recorded by the provider, in minor units
+/// @param reference the provider's payment ID
 record PaymentDifference(
         @JsonProperty("id") OrderId orderId,
         Kind kind,
@@ -45,7 +51,7 @@ record PaymentDifference(
     /// A live shop ignores test payments, and a shop in trial mode ignores real ones, because the
     /// provider's keys reach only one kind.
     ///
-    /// @param theirs null if the provider has none
+    /// @param theirs the provider's ledger entry, or null if there is none
     /// @param mode the shop's
     static Optional<PaymentDifference> between(
             OrderId orderId,

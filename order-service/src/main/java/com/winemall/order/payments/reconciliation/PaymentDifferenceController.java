@@ -19,9 +19,12 @@ class PaymentDifferenceController {
     }
 
     @Operation(
-            summary = "List the payments that differ from the provider's ledger",
+            summary = "List payment discrepancies",
             description =
-                    "`id` is the id of the order. A difference is listed until it is settled.")
+                    """
+                    Returns the payments that differ from the provider's ledger, until they are
+                    resolved. `id` is the order ID.
+                    """)
     @RolesAllowed({"SUPPORT", "ACCOUNTING"})
     @GetMapping("/api/payments/differences")
     PageOf<Listed> list(@Valid Paging paging) {

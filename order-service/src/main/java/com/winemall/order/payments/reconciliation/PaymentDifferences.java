@@ -145,6 +145,11 @@ class PaymentDifferences {
         return jdbc.sql("select count(*) from payment_difference").query(Long.class).single();
     }
 
+    /// A discrepancy found by payment reconciliation.
+    ///
+    /// @param difference the discrepancy details
+    /// @param foundAt when the discrepancy was detected
+    /// @param acknowledged whether staff have acknowledged the discrepancy
     record Listed(
             @JsonUnwrapped PaymentDifference difference, Instant foundAt, boolean acknowledged) {}
 }

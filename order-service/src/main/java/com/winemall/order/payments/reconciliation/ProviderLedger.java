@@ -127,8 +127,8 @@ class ProviderLedger implements Comparison {
     /// Compares the payments that have changed lately, and those that differed before. Stores the
     /// differences, and puts their orders on hold.
     ///
-    /// @param recheckTime bounds the time for the earlier differences. They are taken in random
-    ///   order, and those that are not reached stay as they are.
+    /// @param recheckTime the time budget for rechecking known discrepancies. They are checked in
+    ///   random order, and any not reached are left unchanged
     /// @throws LedgerUnavailable if the provider does not answer
     Collection<PaymentDifference> reconcile(Duration window, Duration recheckTime) {
         var now = clock.instant();

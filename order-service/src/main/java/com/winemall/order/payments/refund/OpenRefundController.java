@@ -43,9 +43,10 @@ class OpenRefundController {
         this.calls = calls;
     }
 
+    /// @param state the refund state to filter by
     @Operation(
-            summary = "List the refunds that customers wait for",
-            description = "The oldest refund comes first.")
+            summary = "List pending refunds",
+            description = "Returns the refunds that customers have not yet received, oldest first.")
     @RolesAllowed({"SUPPORT", "ACCOUNTING"})
     @GetMapping
     PageOf<Refund> list(
@@ -57,10 +58,10 @@ class OpenRefundController {
                 () -> refunds.countOpen(state));
     }
 
-    /// Asks the provider once more.
+    /// @param id the refund ID
     @Operation(
-            summary = "Ask the provider for a failed refund again",
-            description = "The provider is asked once more, and the answer has the refund.")
+            summary = "Retry a failed refund",
+            description = "Resubmits the refund to the payment provider, and returns the refund.")
     @RolesAllowed("SUPPORT")
     @ProblemCodes({"403 OWN_ORDER", "404 REFUND_NOT_FOUND", "409 REFUND_NOT_FAILED"})
     @PostMapping("/{id}/retry")
@@ -68,13 +69,13 @@ class OpenRefundController {
         return calls.change(find(id), rules -> rules.retry(id)).orElseThrow(() -> notFailed(id));
     }
 
-    /// Records that staff have paid it in another way, and tells the customer.
+    /// @param id the refund ID
     @Operation(
-            summary = "Record that staff have paid a refund in another way",
+            summary = "Settle a refund manually",
             description =
                     """
-                    The refund has to be `FAILED` or `DUE`. The customer can read the text of
-                    `settlement`.
+                    Records that staff paid a `FAILED` or `DUE` refund by another method. The
+                    customer is notified, and can see the `settlement` text.
                     """)
     @RolesAllowed("SUPPORT")
     @ProblemCodes({"403 OWN_ORDER", "404 REFUND_NOT_FOUND", "409 REFUND_NOT_FAILED"})
@@ -99,6 +100,8 @@ class OpenRefundController {
                         + ". A FAILED refund can be retried, and a FAILED or DUE one settled, unless its payment is disputed");
     }
 
-    /// @param settlement how it was paid, in words for the customer
+    /// A request to settle a refund manually.
+    ///
+    /// @param settlement how the refund was paid; shown to the customer
     record Settlement(@NotBlank @Size(max = 500) String settlement) implements StrictBody {}
 }

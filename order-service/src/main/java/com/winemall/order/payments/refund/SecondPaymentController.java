@@ -18,12 +18,12 @@ class SecondPaymentController {
         this.payments = payments;
     }
 
-    /// The shop refunds such a charge by itself as soon as the provider reports it.
     @Operation(
-            summary = "List the online charges of orders that were paid at pick-up or by transfer",
+            summary = "List duplicate payments",
             description =
                     """
-                    `state` is `REFUNDING`, `REFUNDED`, or `FAILED` if staff have to refund the
+                    Returns online charges for orders that were paid at pick-up or by bank transfer.
+                    These are refunded automatically; if `state` is `FAILED`, staff must refund the
                     charge at the provider.
                     """)
     @RolesAllowed({"SUPPORT", "ACCOUNTING"})

@@ -46,7 +46,8 @@ final class StripeEvents {
 
     private StripeEvents() {}
 
-    /// @param aboutIntent finds the order of a PaymentIntent by its id: a dispute names no order
+    /// @param aboutIntent the order lookup by PaymentIntent ID, needed because disputes carry no
+    ///   order ID
     static Notice read(
             Map<String, String> headers,
             byte[] body,
@@ -114,7 +115,7 @@ final class StripeEvents {
         return new PaymentMode(currency.toUpperCase(Locale.ROOT), !isLive);
     }
 
-    /// @param status of a PaymentIntent
+    /// @param status the PaymentIntent status
     /// @return empty if it is not decided yet
     static Optional<Money> money(String status) {
         return switch (status) {

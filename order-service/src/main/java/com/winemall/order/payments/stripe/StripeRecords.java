@@ -26,7 +26,7 @@ final class StripeRecords {
 
     private StripeRecords() {}
 
-    /// @param intent with its latest charge, and the refunds of that
+    /// @param intent the PaymentIntent, with its latest charge and that charge's refunds expanded
     static Found intent(PaymentIntent intent, List<com.stripe.model.Dispute> disputes) {
         var money = StripeEvents.money(intent.getStatus()).orElse(null);
         if (money == null) {

@@ -48,13 +48,13 @@ class OrderPaymentMethodsController {
     }
 
     @Operation(
-            summary = "Get the stores and the payment methods for a new order",
+            summary = "Retrieve checkout options",
             description =
                     """
-                    A checkout shows these before an order or even an account exists. `stores` are
-                    those that take orders. `ways` are the payment methods for an order outside a
-                    sale, with the time to pay in each. A visitor gets those that the shop offers
-                    to all customers, and a member also those of the member's groups.
+                    Returns the pick-up stores, and the payment methods and payment windows for
+                    catalogue orders. No order or account is required. Anonymous callers get the
+                    methods offered to all customers; logged-in customers also get those offered to
+                    their groups.
                     """)
     @PermitAll
     @GetMapping("/api/checkout")
@@ -65,20 +65,20 @@ class OrderPaymentMethodsController {
                 ways.stream().map(this::withTime).toList());
     }
 
+    /// @param id the order ID
     @Operation(
-            summary = "List the payment methods that the caller may use for an order",
+            summary = "List an order's payment methods",
             description =
                     """
-                    These are the payment methods that the shop and the order's sale offer to its
-                    customer, with the time to pay in each. Paying with any other method gets
-                    `WAY_NOT_OFFERED` with `ways`.
+                    Returns the methods that the shop and the order's sale offer to the customer,
+                    with their payment windows. Using any other method fails with `WAY_NOT_OFFERED`
+                    and the allowed `ways`.
 
-                    `account` and `reference` are present if a transfer is offered or was chosen.
-                    The customer quotes `reference` with the transfer. It is a creditor reference
-                    (ISO 11649), or in won the order's number. While the order awaits a transfer of
-                    euros to an IBAN, `qrCode` has a payment QR code (EPC) for the `amount` that is
-                    left to pay. Its `image` is an SVG as a data URI. Ask again whenever the order
-                    has changed.
+                    If bank transfer is offered or selected, the response includes the `account` and
+                    the `reference` to quote: an ISO 11649 creditor reference, or the order number
+                    for payments in won. While the order awaits a euro transfer to an IBAN, `qrCode`
+                    is an EPC QR code for the outstanding balance. Fetch it again whenever the order
+                    changes.
                     """)
     @RolesAllowed("CUSTOMER")
     @ProblemCodes("404 ORDER_NOT_FOUND")
@@ -116,9 +116,19 @@ class OrderPaymentMethodsController {
                         : settings.get().paymentMethods().timeFor(way));
     }
 
+    /// The checkout options for a new order.
+    ///
+    /// @param stores the stores that accept pick-up orders
+    /// @param ways the payment methods available to the caller
     record CheckoutOptions(List<Store> stores, List<OrderPaymentMethod> ways) {}
 
-    /// @param account present if a transfer is offered or was chosen, like `reference`
+    /// An order's payment methods and bank transfer instructions.
+    ///
+    /// @param ways the available payment methods
+    /// @param account the shop's bank account; present if bank transfer is offered or selected
+    /// @param reference the payment reference to quote; present if bank transfer is offered or
+    ///   selected
+    /// @param qrCode the payment QR code; present while the order awaits a euro transfer to an IBAN
     @Schema(name = "OrderWays")
     record OrderPaymentMethods(
             List<OrderPaymentMethod> ways,
@@ -126,11 +136,17 @@ class OrderPaymentMethodsController {
             @Nullable String reference,
             @Nullable PaymentQrCode qrCode) {}
 
-    /// @param image an SVG as a data URI
-    /// @param amount that the code asks for, in minor units
+    /// An EPC QR code for a bank transfer.
+    ///
+    /// @param image the SVG image, as a data URI
+    /// @param amount the encoded amount, in minor units of the shop's currency
     record PaymentQrCode(String image, long amount) {}
 
-    /// @param within the time to pay in this way; absent if the order's deadline stays
+    /// An available payment method.
+    ///
+    /// @param way the payment method: online (`PROVIDER`), at pick-up, or by bank transfer
+    /// @param within the method's payment window, as an ISO 8601 duration; absent if the order's
+    ///   deadline is unchanged
     @Schema(name = "OrderWay")
     record OrderPaymentMethod(PaymentMethod way, @Nullable Duration within) {}
 }

@@ -90,20 +90,20 @@ class PaymentController {
         this.payers = payers;
     }
 
-    /// Returns the page at which the customer pays. The order's total is charged, whatever amount
-    /// the browser comes back with.
+    /// @param id the order ID
     @Operation(
-            summary = "Begin a payment at the provider's page",
+            summary = "Create a payment session",
             description =
                     """
-                    Only the order's customer can pay. `fulfilment` is the body of
-                    `PUT /api/orders/{id}/fulfilment`, and is checked and stored in the same way
-                    before the amount is fixed. It stays stored after `PAYMENT_UNAVAILABLE`.
+                    Starts a payment with the provider. Only the order's customer can pay.
+                    `fulfilment` is validated and saved as in `PUT /api/orders/{id}/fulfilment`
+                    before the amount is fixed, and stays saved after `PAYMENT_UNAVAILABLE`.
 
-                    The browser goes to `url` to pay. If the provider needs a script, `url` is
-                    `/pay/{id}`, and `parameters` are for that script. The browser returns to
-                    `/orders/{id}?paymentKey=…&amount=…`, and `paymentKey` is the `token` for
-                    `POST /api/orders/{id}/payment`.
+                    Redirect the browser to `url`. If the provider uses a checkout script, `url` is
+                    `/pay/{id}` and `parameters` configures the script. The browser returns to
+                    `/orders/{id}?paymentKey=…&amount=…`; send `paymentKey` as `token` to `POST
+                    /api/orders/{id}/payment`. The order total is charged, regardless of the amount
+                    in the return URL.
                     """)
     @RolesAllowed("CUSTOMER")
     @CustomerAction
@@ -173,29 +173,26 @@ class PaymentController {
                 .toUri();
     }
 
-    /// Pays an order. The answer waits a few seconds for the capture; 202 means that it is still
-    /// under way.
+    /// @param id the order ID
     @Operation(
             summary = "Pay an order",
             description =
                     """
-                    Only the order's customer can pay. The answer is 200 with the order in
-                    `PREPARING`, or 202 with the order in `PAYING` if committing the stock and
-                    taking the money last longer than 5 s. After 402 and 503, the customer may try
-                    again. A refusal that is about the order includes its `orderStatus`.
+                    Only the order's customer can pay. Returns 200 with a `PREPARING` order, or 202
+                    with a `PAYING` order if committing stock and capturing the payment take longer
+                    than 5 s. The customer can retry after a 402 or 503. Errors about the order
+                    include `orderStatus`.
 
-                    - `PAYMENT_DECLINED` has `noMoneyMoved: true` if the provider has confirmed that
-                      nothing was charged.
-                    - `PAYMENT_ACTION_REQUIRED` has the `url` at which the customer has to confirm
-                      the payment first.
-                    - `TOTAL_ROSE` changes nothing, and means that the total is higher than
-                      `shownTotal`, the amount that the customer agreed to.
-                    - `FULFILMENT_MISSING` means that the shop only delivers, and the order has no
+                    - `PAYMENT_DECLINED`: includes `noMoneyMoved: true` if the provider confirmed
+                      that nothing was charged.
+                    - `PAYMENT_ACTION_REQUIRED`: the customer must first confirm the payment at
+                      `url`.
+                    - `TOTAL_ROSE`: the total exceeds `shownTotal`. Nothing is changed.
+                    - `FULFILMENT_MISSING`: the shop offers only delivery, and the order has no
                       address.
-                    - `PAYMENTS_NOT_SET_UP` means that the shop has no payment provider.
-                    - `SERVICE_UNAVAILABLE` has `behindOtherPayments: true` if the request has
-                      waited 5 s behind other payments, or while another order of its box is
-                      `PAYING`.
+                    - `PAYMENTS_NOT_SET_UP`: no payment provider is configured.
+                    - `SERVICE_UNAVAILABLE`: includes `behindOtherPayments: true` if the request
+                      queued behind other payments for 5 s, or another order in its box is `PAYING`.
                     """)
     @RolesAllowed("CUSTOMER")
     @CustomerAction
@@ -293,9 +290,12 @@ class PaymentController {
         };
     }
 
-    /// @param termsVersion that the customer was shown, if the order began without a checkout
-    /// @param confirmedAge the age that the customer has confirmed to have reached
-    /// @param fulfilment the pick-up or delivery that the customer has just chosen
+    /// A request to create a payment session.
+    ///
+    /// @param termsVersion the version of the terms of sale shown to the customer, for an order
+    ///   created without a checkout
+    /// @param confirmedAge the minimum age that the customer confirmed, in years
+    /// @param fulfilment a pick-up or delivery choice to save in the same request
     record Start(
             @Nullable @Size(min = 1, max = 40) String termsVersion,
             @Nullable @Min(18) @Max(25) Integer confirmedAge,
@@ -303,15 +303,22 @@ class PaymentController {
 
     private record CheckedOut(Order order, Outcome.@Nullable Refusal refusal) {}
 
-    /// @param amount in minor units
-    /// @param parameters for the script of the provider's window, if it needs one
+    /// A checkout session with the payment provider.
+    ///
+    /// @param url the payment page to redirect the browser to
+    /// @param amount the amount to charge, in minor units of the shop's currency
+    /// @param parameters the parameters for the provider's checkout script, if it uses one
     record PaymentSession(
             URI url,
             long amount,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> parameters) {}
 
-    /// @param token of the payment provider
-    /// @param shownTotal the total that the customer agreed to, in minor units
+    /// A request to pay an order online.
+    ///
+    /// @param method the payment type
+    /// @param token the payment token issued by the provider
+    /// @param shownTotal the total that the customer agreed to, in minor units of the shop's
+    ///   currency
     record PaymentRequest(
             @NotNull Method method,
             @NotBlank @Size(max = 2000) String token,

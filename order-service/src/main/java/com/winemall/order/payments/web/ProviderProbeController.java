@@ -33,8 +33,12 @@ class ProviderProbeController {
     }
 
     @Operation(
-            summary = "Ask the payment provider whether it accepts the shop's key",
-            description = "`state` is `WORKS`, `NOT_SET_UP`, `KEY_REFUSED` or `NO_ANSWER`.")
+            summary = "Test the payment provider connection",
+            description =
+                    """
+                    Checks whether the provider accepts the shop's API key. `state` is `WORKS`,
+                    `NOT_SET_UP`, `KEY_REFUSED` or `NO_ANSWER`.
+                    """)
     @RolesAllowed("ADMIN")
     @GetMapping("/api/opening/payments")
     ProviderStatus askProvider() {

@@ -37,12 +37,13 @@ class PaymentNotificationController {
         this.notices = notices;
     }
 
+    /// @param headers the request headers, including the provider's signature
     @Operation(
-            summary = "Receive a signed webhook of the payment provider",
+            summary = "Receive a payment provider webhook",
             description =
                     """
-                    The request has no token. A webhook with a wrong signature changes nothing.
-                    After a 503, the provider sends it again.
+                    Authenticated by signature instead of an access token. A webhook with an invalid
+                    signature has no effect. The provider retries after a 503.
                     """)
     @PermitAll
     @ProblemCodes({"401 BAD_SIGNATURE", "503 PAYMENT_UNAVAILABLE"})

@@ -68,15 +68,13 @@ class AllocationController {
         this.clock = clock;
     }
 
-    /// Lists the allocations that were offered to the customer, the newest first, including those
-    /// that have ended.
     @Operation(
-            summary = "List the customer's shares of allocations",
+            summary = "List your allocations",
             description =
                     """
-                    The newest allocation comes first, and its `status` is `OPEN`, `GRANTING` or
-                    `CLOSED`. `items` has the wines that were offered to the customer so far. The
-                    customer orders a share with `POST /api/events/{id}/entries`.
+                    Returns the allocations offered to the caller, newest first, including ended
+                    ones. `items` lists the wines offered so far. Order a share with `POST
+                    /api/events/{id}/entries`.
                     """)
     @RolesAllowed("CUSTOMER")
     @GetMapping("/me")
@@ -138,12 +136,8 @@ class AllocationController {
     }
 
     @Operation(
-            summary = "List all allocations",
-            description =
-                    """
-                    `GET /api/events` does not list allocations. `docs/architecture.md` explains
-                    their statuses.
-                    """)
+            summary = "List allocations",
+            description = "Returns all allocations. `GET /api/events` does not include them.")
     @RolesAllowed("ADMIN")
     @GetMapping
     PageOf<AllocationView> list(@Valid Paging paging) {
@@ -160,12 +154,12 @@ class AllocationController {
                 .map(allocation -> AllocationView.of(allocation, _ -> null));
     }
 
+    /// @param id the allocation ID
     @Operation(
-            summary = "Get an allocation",
+            summary = "Retrieve an allocation",
             description =
                     """
-                    `items` has each wine, and the allocation is `OPEN` if one of its wines is.
-                    `docs/architecture.md` explains the statuses.
+                    `items` lists each wine. The allocation is `OPEN` if any of its wines is.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes("404 EVENT_NOT_FOUND")
@@ -174,14 +168,14 @@ class AllocationController {
         return view(known.allocation(id));
     }
 
+    /// @param id the allocation ID
+    /// @param productId the product ID of a wine in the sale; defaults to the first wine
     @Operation(
-            summary = "Choose where the rest of an allocation goes",
+            summary = "Set an allocation's leftover destination",
             description =
                     """
-                    The units go on sale, to staff, or to the item of the target release that sells
-                    the same wine. The answer is `WRONG_STATUS` once they have been passed on. With
-                    several wines, the call is about the one in `productId`, or else about the
-                    first.
+                    Sends unclaimed units to general sale, to staff, or to the same wine in a target
+                    release. Fails with `WRONG_STATUS` once the units have been transferred.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes({"404 EVENT_NOT_FOUND", "409 WRONG_STATUS"})
@@ -200,11 +194,22 @@ class AllocationController {
         return AllocationView.of(allocation, item -> sales.recordsOf(item).holdings());
     }
 
-    /// @param price of one unit in minor units
-    /// @param message the merchant's words about the offer
-    /// @param calledOff the merchant's message, if the allocation was cancelled
-    /// @param items the wines that were offered to the customer; the other fields about a wine are
-    ///   those of the first one
+    /// An allocation offered to the current customer. Top-level wine fields describe the first
+    /// item.
+    ///
+    /// @param eventId the sale ID
+    /// @param name the allocation name
+    /// @param productId the product ID
+    /// @param price the unit price, in minor units of the shop's currency
+    /// @param endsAt when the sale ends
+    /// @param status the allocation status. `GRANTING` means that ordering has ended but allocation
+    ///   requests may still be granted
+    /// @param message the merchant's offer message
+    /// @param story the sale's promotional text and image
+    /// @param calledOff the merchant's cancellation message; present only after cancellation
+    /// @param share the customer's share
+    /// @param minimumBottles the minimum order size in bottles, if any
+    /// @param items the wines offered to the customer
     record OwnAllocation(
             SaleId eventId,
             String name,
@@ -220,6 +225,13 @@ class AllocationController {
             @Nullable List<OwnItem> items) {}
 
     /// The customer's share of one wine.
+    ///
+    /// @param productId the product ID
+    /// @param price the unit price, in minor units of the shop's currency
+    /// @param status the wine's status. `GRANTING` means that ordering has ended but allocation
+    ///   requests may still be granted
+    /// @param calledOff the merchant's cancellation message; present only after cancellation
+    /// @param share the customer's share
     record OwnItem(
             ProductId productId,
             long price,

@@ -49,7 +49,11 @@ class AllocationListController {
         this.members = members;
     }
 
-    /// Returns each customer's share and orders, in the order of the list.
+    /// Returns each customer's share and orders, in list order.
+    ///
+    /// @param id the sale ID
+    /// @param productId the product ID of the wine for the top-level fields; defaults to the first
+    ///   wine
     @RolesAllowed("ADMIN")
     @ProblemCodes("404 EVENT_NOT_FOUND")
     @GetMapping
@@ -90,14 +94,15 @@ class AllocationListController {
                 .toList();
     }
 
+    /// @param id the sale ID
     @Operation(
-            summary = "Get the list of an allocation",
+            summary = "Retrieve an allocation list",
             description =
                     """
-                    With several wines, each row also has `items`, and `productId` chooses the wine
-                    on top. The file repeats its columns for each further wine as `quantity2`,
-                    `taken2` and so on, and can be uploaded again. The answer is 503 while
-                    user-service is down.
+                    For a multi-wine allocation, each row includes `items`, and `productId` selects
+                    the wine for the top-level fields. The CSV export repeats its columns for each
+                    additional wine (`quantity2`, `taken2` and so on), and can be imported again.
+                    Returns 503 if user-service is unavailable.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes("404 EVENT_NOT_FOUND")
@@ -141,8 +146,13 @@ class AllocationListController {
         return cells;
     }
 
-    /// @param email absent for a former customer
-    /// @param items one for each wine, in the order of the offer
+    /// A customer on an allocation list.
+    ///
+    /// @param customerId the customer ID
+    /// @param email the customer's email address; absent if the account was deleted
+    /// @param name the customer's name; absent if the account was deleted
+    /// @param share the customer's share
+    /// @param items the share of each wine, in sale item order
     record ListedShare(
             CustomerId customerId,
             @Nullable String email,

@@ -32,14 +32,11 @@ class AllocationLogController {
         this.known = known;
     }
 
-    /// Lists the log of the allocation, the newest entry first.
+    /// @param id the sale ID
+    /// @param productId the product ID of a wine in the sale; defaults to the first wine
     @Operation(
-            summary = "List what has happened in an allocation",
-            description =
-                    """
-                    The newest entry comes first. With several wines, the call is about the one in
-                    `productId`, or else about the first.
-                    """)
+            summary = "List an allocation's activity",
+            description = "Returns the log for one wine in the allocation, newest first.")
     @RolesAllowed("ADMIN")
     @ProblemCodes("404 EVENT_NOT_FOUND")
     @GetMapping("/log")

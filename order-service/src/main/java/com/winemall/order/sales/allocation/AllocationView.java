@@ -18,13 +18,25 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// An allocation as staff see it. Its fields about a wine are those of the first item.
+/// The staff view of an allocation. Top-level wine fields describe the first item.
 ///
-/// @param message the merchant's words in its offers
-/// @param waysToPay absent for the shop's methods
-/// @param available the units that product-service has for the allocation; present only if they are
-///   too few
-/// @param totals absent in lists
+/// @param id the allocation ID
+/// @param name the allocation name
+/// @param productId the product ID
+/// @param quantity the number of units (bottles or cases) in the sale
+/// @param price the unit price, in minor units of the shop's currency; defaults to the list price
+/// @param startsAt when the sale is scheduled to start
+/// @param endsAt when the sale ends
+/// @param leftover the destination of the allocation's unclaimed units
+/// @param message the merchant's offer message
+/// @param waysToPay the accepted payment methods; defaults to the shop's methods
+/// @param status the allocation status. `ALLOTTING`: reserving stock. `SHORT`: insufficient stock.
+///   `SCHEDULED`: offers not yet sent. `GRANTING`: filling allocation requests. `KEPT`: leftover
+///   units await a staff decision. `RETURNING`: releasing leftover units
+/// @param available the units in stock for the sale; present only if stock is insufficient
+/// @param totals the unit totals; absent in list responses
+/// @param minimumBottles the minimum order size in bottles, if any
+/// @param items the wines on offer
 record AllocationView(
         SaleId id,
         String name,
@@ -42,7 +54,7 @@ record AllocationView(
         @Nullable Integer minimumBottles,
         @Nullable List<AllocationItem> items) {
 
-    /// @param holdings reads an item's list, or returns null to leave out the totals
+    /// @param holdings the lookup for an item's balances, which returns null to omit the totals
     static AllocationView of(Offer offer, Function<SaleId, @Nullable AllocationBalances> holdings) {
         var items =
                 offer.items().stream()
@@ -75,7 +87,19 @@ record AllocationView(
                 : Collections.min(ofItems);
     }
 
-    /// One wine of an allocation.
+    /// One wine in an allocation.
+    ///
+    /// @param productId the product ID
+    /// @param quantity the number of units (bottles or cases) in the sale
+    /// @param price the unit price, in minor units of the shop's currency; defaults to the list
+    ///   price
+    /// @param leftover the destination of the allocation's unclaimed units
+    /// @param status the allocation status. `ALLOTTING`: reserving stock. `SHORT`: insufficient
+    ///   stock. `SCHEDULED`: offers not yet sent. `GRANTING`: filling allocation requests. `KEPT`:
+    ///   leftover units await a staff decision. `RETURNING`: releasing leftover units
+    /// @param available the units in stock for the sale; present only if stock is insufficient
+    /// @param calledOff the merchant's cancellation message; present only after cancellation
+    /// @param totals the unit totals for this wine
     record AllocationItem(
             ProductId productId,
             int quantity,
@@ -99,11 +123,17 @@ record AllocationView(
         }
     }
 
-    /// The totals of an allocation. They count units, except for `customers`, and leave out orders
-    /// that have ended.
+    /// An allocation's totals, excluding ended orders.
     ///
-    /// @param free the units that staff can still give away; after the end, the units that no order
-    ///   has
+    /// @param customers the number of customers on the list
+    /// @param listed the units offered as shares
+    /// @param taken the units ordered from shares
+    /// @param wished the additional units requested
+    /// @param granted the requested units that were granted
+    /// @param given the units granted manually by staff
+    /// @param paid the units paid for
+    /// @param free the units that staff can still grant; after the allocation ends, the units not
+    ///   in any order
     record AllocationTotals(
             int customers,
             int listed,

@@ -21,7 +21,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// A merchant's list, with the member of each row or what is wrong with it.
+/// The validation result for an allocation list.
+///
+/// @param rows the rows, each with its customer or error
 record CheckedList(List<CheckedRow> rows) {
 
     /// The list is limited, because each change that staff make to an allocation reads all of it.
@@ -29,7 +31,7 @@ record CheckedList(List<CheckedRow> rows) {
 
     private static final Pattern ADDRESS = Pattern.compile("[!-~]{1,64}@[!-~]{1,189}");
 
-    /// @param lookUp finds the members with these addresses
+    /// @param lookUp the member lookup by email address
     static CheckedList of(List<ListFile.Row> rows, Function<Set<String>, List<Member>> lookUp) {
         if (rows.size() > ROWS_MAX) {
             throw ProblemException.invalid("body", "must have at most " + ROWS_MAX + " rows");
@@ -103,7 +105,7 @@ record CheckedList(List<CheckedRow> rows) {
         return new NewAllocationList(quantities);
     }
 
-    /// @param index in [#rows]
+    /// @param index the index in [#rows]
     ProblemException lessThanTaken(int index, int item, int taken) {
         var message = "must be at least " + taken + ", which the customer has taken";
         return invalid(
@@ -121,10 +123,15 @@ record CheckedList(List<CheckedRow> rows) {
                 Map.of("errors", errors));
     }
 
-    /// @param row from 1
-    /// @param quantity of the first wine
-    /// @param quantities of all wines, in the order of the offer
-    /// @param fault absent if the row can be used
+    /// A validated row of an allocation list.
+    ///
+    /// @param row the row number, starting at 1
+    /// @param email the customer's email address
+    /// @param quantity the units of the first wine
+    /// @param quantities the units of each wine, in sale item order
+    /// @param customerId the matched customer's ID
+    /// @param name the matched customer's name
+    /// @param fault the validation error; absent if the row is valid
     record CheckedRow(
             int row,
             String email,

@@ -79,15 +79,14 @@ class GrantController {
         this.dataLossGate = dataLossGate;
     }
 
-    /// Places an order for a customer, from the units that belong to no share and no order.
+    /// @param id the sale ID
+    /// @param productId the product ID of a wine in the sale; defaults to the first wine
     @Operation(
-            summary = "Give a customer bottles of an allocation",
+            summary = "Grant allocation units to a customer",
             description =
                     """
-                    The call places an order from the units that belong to no share and no order.
-                    The answer is `ADULT_CHECK_REQUIRED` if the customer has not passed the age
-                    check. With several wines, the call is about the one in `productId`, or else
-                    about the first.
+                    Places an order from the units not assigned to any share or order. Fails with
+                    `ADULT_CHECK_REQUIRED` if the customer has not passed age verification.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes({
@@ -146,6 +145,10 @@ class GrantController {
                 .orElseThrow(() -> SaleProblem.notFound(id));
     }
 
+    /// A request to grant allocation units to a customer.
+    ///
+    /// @param email the customer's email address
+    /// @param quantity the number of units to grant
     record NewGrant(
             @NotBlank @Size(max = 254) String email,
             @NotNull @Min(1) @Max(SalePlan.PER_CUSTOMER_MAX) Integer quantity)

@@ -77,7 +77,7 @@ final class ListFile {
 
     /// Names the column of an item: `quantity`, `quantity2`, and so on.
     ///
-    /// @param item from 0
+    /// @param item the 0-based item index
     static String numbered(String field, int item) {
         return item == 0 ? field : field + (item + 1);
     }
@@ -86,7 +86,7 @@ final class ListFile {
         return layout;
     }
 
-    /// @param chooseColumns finds the columns of the [#layout] in the rows of a table
+    /// @param chooseColumns the function that maps a table's columns to the [#layout]
     List<Row> rows(
             List<SpreadsheetReader.Row> file,
             Function<List<SpreadsheetReader.Row>, MappedFile> chooseColumns) {
@@ -158,8 +158,8 @@ final class ListFile {
         return quantities;
     }
 
-    /// @param number as the spreadsheet shows it, from 1
-    /// @param email empty if the row has none
-    /// @param quantities one for each wine; empty if one of them is missing or is not a number
+    /// @param number the 1-based row number, as shown in the spreadsheet
+    /// @param email the email address; empty if the row has none
+    /// @param quantities the quantity of each wine; empty if any is missing or not a number
     record Row(int number, String email, List<Integer> quantities) {}
 }

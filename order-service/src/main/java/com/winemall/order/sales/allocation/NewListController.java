@@ -61,31 +61,33 @@ class NewListController {
         this.choices = choices;
     }
 
+    /// @param id the sale ID
     @Operation(
-            summary = "Replace the list of an allocation",
+            summary = "Replace an allocation list",
             description =
                     """
-                    The list has at most 5,000 rows, and is stored as a whole or not at all. A
-                    customer with the quantity 0 can only make an allocation request. Customers
-                    whose quantity changes are told. Customers who are left out keep their orders,
-                    lose their request and cannot order more; those with an order get no mail. With
-                    several wines, each row has `quantities` in place of `quantity`, in the order of
-                    `items`. The numbers of a cancelled wine are ignored.
+                    Saves up to 5,000 rows atomically. A customer with quantity 0 can only make an
+                    allocation request. Customers are notified if their quantity changes. Removed
+                    customers keep their orders, lose their request and cannot order more; those
+                    with an order get no email. For multiple wines, send `quantities` in the order
+                    of `items` instead of `quantity`. Quantities for a cancelled wine are ignored.
 
-                    The answer is 400 with the `row` of each error if an address is not the
-                    confirmed address of a member or is repeated, or if a quantity is less than the
-                    customer has already taken. `OVER_ALLOCATED` has `available` and `productId`.
-                    The answer is `WRONG_STATUS` after the end, and 503 while user-service is down.
+                    Returns 400 with the `row` of each error if an email address is duplicated or is
+                    not a customer's confirmed address, or if a quantity is below what the customer
+                    has already ordered. `OVER_ALLOCATED` includes `available` and `productId`.
+                    Fails with `WRONG_STATUS` after the allocation ends. Returns 503 if user-service
+                    is unavailable.
 
-                    Send a long list as a file, because as JSON it may exceed 256 KB. A file has one
-                    row for each customer, and the fields `email`, `quantity`, `quantity2` and so
-                    on. Every wine needs a column, and an empty cell means 0. Unless the columns are
-                    chosen, the address is in the column that contains `@`, and the quantity in the
-                    column headed `quantity`, `bottles` or `수량`, or by the title of a wine that has
-                    its units. If the file has no titles, and only then, the quantity is taken from
-                    its only column of whole numbers, and the numbers of several wines follow the
-                    address in the order of `items`. A row may also have an address and a quantity
-                    in one cell, with a blank between them.
+                    **File upload.** Send long lists as a file, because JSON may exceed the 256 KB
+                    limit. Use one row per customer, with the fields `email`, `quantity`,
+                    `quantity2` and so on. Every wine needs a column, and an empty cell means 0.
+
+                    Without a column mapping, the email column is the one containing `@`. The
+                    quantity column is headed `quantity`, `bottles`, `수량`, or the title of a wine
+                    whose stock is reserved. Only in a file without headings, the quantity comes
+                    from the sole integer column, and quantities for multiple wines follow the email
+                    address in the order of `items`. One cell can also hold an address and a
+                    quantity separated by a space.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes({
@@ -112,6 +114,7 @@ class NewListController {
         return set(offer, check(rows, request), caller);
     }
 
+    /// @param id the sale ID
     @RolesAllowed("ADMIN")
     @ProblemCodes({
         "403 CONFLICT_OF_INTEREST",
@@ -134,9 +137,10 @@ class NewListController {
         return set(offer, check(rows, request), caller);
     }
 
+    /// @param id the sale ID
     @Operation(
-            summary = "Show the columns of a file for an allocation",
-            description = "The call changes nothing, and answers how the file would be read.")
+            summary = "Preview an allocation file's columns",
+            description = "Returns the column mapping for a file without importing it.")
     @RolesAllowed("ADMIN")
     @ProblemCodes({"403 CONFLICT_OF_INTEREST", "404 EVENT_NOT_FOUND"})
     @PostMapping(
@@ -147,15 +151,14 @@ class NewListController {
                 ListFile.of(known.allocation(id)).layout(), SpreadsheetReader.read(file), choice);
     }
 
-    /// Shows how a file would be read, and which member each row names. It changes nothing of the
-    /// allocation, but a choice of columns is remembered.
+    /// @param id the sale ID
     @Operation(
-            summary = "Check a list for an allocation without saving it",
+            summary = "Validate an allocation list",
             description =
                     """
-                    The body is a file, as in `PUT /api/events/{id}/allocations`. Each row of the
-                    answer has its customer or its `fault`, and with several wines also
-                    `quantities`.
+                    Takes the same file as `PUT /api/events/{id}/allocations`, and returns each
+                    row's customer or `fault`, plus `quantities` for multiple wines. The list is not
+                    saved, but the column mapping is remembered.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes({"403 CONFLICT_OF_INTEREST", "404 EVENT_NOT_FOUND"})
@@ -214,11 +217,11 @@ class NewListController {
                 : views.problem(offer.items().get(column.index()), column.why());
     }
 
-    /// A row of a new list. It has no validation annotations: [CheckedList] checks it, so that each
-    /// error names its row.
+    /// A row of a new allocation list. Validation errors identify the row by number.
     ///
-    /// @param quantity 0 for a customer who can only make a request
-    /// @param quantities in place of `quantity`: one for each wine, in the order of the offer
+    /// @param email the customer's email address
+    /// @param quantity the units offered; 0 lets the customer only make an allocation request
+    /// @param quantities the units of each wine, in sale item order; use instead of `quantity`
     record NewShare(
             String email,
             @Nullable Integer quantity,

@@ -7,12 +7,15 @@ import com.winemall.order.sales.core.AllocationLogEntry.Action;
 import com.winemall.order.sales.core.AllocationOrder;
 import java.util.List;
 
-/// What a customer has of an allocation, without orders that have ended.
+/// A customer's allocation share, excluding ended orders.
 ///
-/// @param quantity of the share
-/// @param taken of the share
-/// @param granted of the allocation request
-/// @param given by hand
+/// @param quantity the units offered
+/// @param taken the units ordered from the share
+/// @param declined whether the customer declined the offer
+/// @param wished the additional units requested
+/// @param granted the requested units that were granted
+/// @param given the units granted manually by staff
+/// @param orders the customer's orders from the allocation
 record ShareView(
         int quantity,
         int taken,
@@ -45,6 +48,11 @@ record ShareView(
         return orders.stream().filter(ShareOrder::paid).mapToInt(ShareOrder::quantity).sum();
     }
 
+    /// An order placed from an allocation.
+    ///
+    /// @param orderId the order ID
+    /// @param quantity the number of units ordered
+    /// @param paid whether the order is paid
     record ShareOrder(OrderId orderId, int quantity, boolean paid) {
 
         static ShareOrder of(AllocationOrder draw) {

@@ -12,8 +12,7 @@ final class Suggestion {
 
     private Suggestion() {}
 
-    /// @param buyers sorted by what they have spent, the highest amount first; the earlier buyer
-    ///   wins a tie
+    /// @param buyers the buyers, sorted by descending spending; the earlier buyer wins a tie
     /// @return the units of each buyer; fewer than `units` in all if every buyer has `most`
     static int[] divide(int units, List<Buyer> buyers, int most) {
         var shares = new int[buyers.size()];

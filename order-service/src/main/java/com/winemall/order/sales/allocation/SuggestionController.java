@@ -48,17 +48,18 @@ class SuggestionController {
         this.clock = clock;
     }
 
-    /// Suggests a list from what customers have bought. It changes nothing.
-    ///
-    /// @param perCustomer the most that one customer gets of each wine
+    /// @param id the sale ID
+    /// @param productId the product ID of a wine in the sale; defaults to the first wine
+    /// @param months the purchase history to consider, in months
+    /// @param perCustomer the maximum units of each wine per customer
     @Operation(
-            summary = "Suggest a list from what customers have bought",
+            summary = "Suggest an allocation list",
             description =
                     """
-                    The units are shared in proportion to what each customer has paid in the last
-                    `months` (24 by default), less refunds and chargebacks, by the Sainte-Laguë
-                    method. `perCustomer` is 6 by default. With several wines, each row also has
-                    `quantities`, and `productId` chooses the wine on top.
+                    Distributes the units in proportion to each customer's recent spending, net of
+                    refunds and chargebacks, using the Sainte-Laguë method. Nothing is saved. For
+                    multiple wines, each row includes `quantities`, and `productId` selects the wine
+                    for the top-level fields.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes("404 EVENT_NOT_FOUND")
@@ -110,9 +111,20 @@ class SuggestionController {
         return new SuggestedList(rule, rows);
     }
 
+    /// An allocation list suggested from purchase history.
+    ///
+    /// @param rule the rule used to distribute the units
+    /// @param rows the suggested shares
     record SuggestedList(String rule, List<SuggestedShare> rows) {}
 
-    /// @param spent in minor units
+    /// A suggested share for one customer.
+    ///
+    /// @param email the customer's email address
+    /// @param name the customer's name
+    /// @param quantity the suggested number of units
+    /// @param quantities the units of each wine, in sale item order
+    /// @param spent the customer's net spending in the period, in minor units of the shop's
+    ///   currency
     record SuggestedShare(
             String email,
             String name,

@@ -21,7 +21,7 @@ public final class AllocationBalances {
     private final Map<CustomerId, Share> shares = new HashMap<>();
     private final Map<CustomerId, List<AllocationOrder>> draws = new HashMap<>();
 
-    /// @param draws oldest first
+    /// @param draws the allocation's orders, oldest first
     public AllocationBalances(Collection<Share> shares, Collection<AllocationOrder> draws) {
         shares.forEach(this::put);
         draws.forEach(this::add);

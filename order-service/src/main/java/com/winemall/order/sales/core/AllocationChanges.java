@@ -42,7 +42,7 @@ record AllocationChanges(
 
     /// Places an order of one wine for a customer who may be away.
     ///
-    /// @param action GRANTED or GIVEN
+    /// @param action the log action: GRANTED or GIVEN
     AllocationOrder draw(
             Sale sale, Action action, CustomerId customer, int quantity, @Nullable String staff) {
         var origin = action == Action.GRANTED ? OrderOrigin.ALLOCATION_REQUEST : OrderOrigin.STAFF;

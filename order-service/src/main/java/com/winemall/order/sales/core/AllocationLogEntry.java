@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// A line of an allocation's log, which is only ever added to.
 ///
 /// @param requestKey the idempotency key of the request that took a share
-/// @param staff name of the operator who did it
+/// @param staff the name of the staff member who performed the action
 public record AllocationLogEntry(
         Instant at,
         Action action,

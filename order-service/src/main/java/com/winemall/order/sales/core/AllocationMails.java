@@ -141,7 +141,7 @@ final class AllocationMails {
         return bottles > 1 ? bottles : null;
     }
 
-    /// @param notice is made with a ticket that no earlier notice of this offer has
+    /// @param notice the notice factory, which receives a ticket number unique within the offer
     void tell(LongFunction<SaleNotice> notice) {
         var first = offer.first();
         first.offers = first.offers.withNextTicket();

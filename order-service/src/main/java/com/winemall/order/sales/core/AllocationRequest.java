@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 /// A customer's request for more units than a release allows. In an allocation, such a request is
 /// part of the [Share]. The HTTP API and the tables call it a wish.
 ///
-/// @param granted units that were granted; absent until then
-/// @param orderId of the granted units
+/// @param granted the units granted; null until the request is granted
+/// @param orderId the ID of the order for the granted units
 public record AllocationRequest(
         UUID id,
         SaleId eventId,

@@ -6,11 +6,11 @@ import org.jspecify.annotations.Nullable;
 
 /// The stored progress of a ballot. [LockedBallot] has the rules that change it.
 ///
-/// @param dueAt of the next step; absent for the closing time of the list
-/// @param list absent until it is published
-/// @param beacon absent until the round has arrived, and in a ballot without a beacon
-/// @param resultHash of the last line of the result; absent until that is published
-/// @param unwanted for each item, a number of free units that was too small for every waiting lot
+/// @param dueAt when the next step is due; null means the list's closing time
+/// @param list the entry list; null until published
+/// @param beacon the beacon value; null until the round arrives, or if the ballot uses no beacon
+/// @param resultHash the hash of the result's last line; null until published
+/// @param unwanted the free unit count, per item, that was too small for every waiting lot
 public record Ballot(
         Step step,
         @Nullable Instant dueAt,
@@ -78,13 +78,13 @@ public record Ballot(
     ///
     /// @param item the index of the wine that is being scored or ranked
     /// @param after the last person or score that was handled; empty at the start
-    /// @param place of the last lot of that wine
+    /// @param place the draw position of that wine's last lot
     /// @param won the units of that wine that earlier lots have won
-    /// @param lines in the file that is being written
+    /// @param lines the line count of the file being written
     /// @param previous the hash of the last of these lines
     public record Cursor(int item, String after, int place, int won, int lines, String previous) {}
 
-    /// @param hash of its last line
+    /// @param hash the hash of the list's last line
     /// @param quantities the units of each item that are drawn
     /// @param receipt the signed hash; absent if version 1.0.0 has taken a step since the closing
     public record ClosedList(

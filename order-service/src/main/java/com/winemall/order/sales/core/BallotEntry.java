@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 /// What one customer asks of a ballot.
 ///
 /// @param person the hash that stands for the customer in the published files
-/// @param units for each item, in the offer's order; 0 for none
-/// @param exclusion absent unless staff have excluded the entry. It is then in the list, but gets
+/// @param units the units requested per item, in offer order; 0 for none
+/// @param exclusion the exclusion by staff, or null. An excluded entry stays in the list but gets
 ///   no lot
 public record BallotEntry(
         CustomerId customerId,

@@ -18,7 +18,7 @@ public record BallotEntryRules(Offer offer, Ballot progress, Instant now) {
                 : Optional.of(new SaleRefusal.Ended(until));
     }
 
-    /// @param units for each item
+    /// @param units the units requested per item
     /// @param packSizes the bottles in one unit of each wine
     public Optional<SaleRefusal> whyNot(List<Integer> units, ToIntFunction<ProductId> packSizes) {
         return whyClosed().or(() -> whyNotOffered(units, packSizes));

@@ -91,7 +91,7 @@ public final class BallotFile {
         add(text("productId", wine) + fieldsOf(lot) + value("units", lot.won()));
     }
 
-    /// @param lot null if the line is about the wine as a whole
+    /// @param lot the lot, or null if the line concerns the wine as a whole
     void addOutcome(Instant at, ProductId wine, @Nullable BallotLot lot, BallotOutcome outcome) {
         add(
                 text("at", at)
@@ -143,7 +143,7 @@ public final class BallotFile {
         previous = Lottery.hash(line);
     }
 
-    /// @param fields each begins with a comma
+    /// @param fields the JSON fields, each with a leading comma
     private static String object(String fields) {
         return "{" + fields.substring(1) + "}";
     }

@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 /// The chance of one entry for one wine.
 ///
 /// @param score the lowest comes first
-/// @param units that the customer asks for
-/// @param place from 1; a lot that version 1.0.0 has scored has 0 until it is ranked
+/// @param units the units requested
+/// @param place the 1-based draw position; 0 for a lot scored by version 1.0.0 until it is ranked
 /// @param won the units in the published result
 /// @param granted the units of its order. They differ from `won` if the shop has lost bottles, or
 ///   if the lot was the next one when units came back

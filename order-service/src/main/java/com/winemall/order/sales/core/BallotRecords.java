@@ -48,7 +48,7 @@ public interface BallotRecords {
     /// asks for the wine and is neither withdrawn nor excluded has a lot, whose score is the
     /// [Lottery#hash(String)] of `seed:person`.
     ///
-    /// @param position of the wine among the units of an entry, from 0
+    /// @param position the wine's 0-based index in an entry's units
     /// @return how many lots were stored
     int scoreLots(SaleId item, int position, String seed, int afterPlace, int max);
 
@@ -90,7 +90,7 @@ public interface BallotRecords {
 
     record FollowedLot(BallotLot lot, LotOutcome outcome, @Nullable WonOrder order) {}
 
-    /// @param ordered units that orders may still have, or have written off
-    /// @param awaitingOrders units that are granted, and not ordered yet
+    /// @param ordered the units that orders may still hold or have written off
+    /// @param awaitingOrders the units granted but not yet ordered
     record Claims(int ordered, int awaitingOrders) {}
 }

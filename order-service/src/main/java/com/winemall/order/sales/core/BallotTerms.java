@@ -7,9 +7,10 @@ import org.jspecify.annotations.Nullable;
 
 /// The times and limits of a ballot, which takes entries from the start of its sale (ADR 92).
 ///
-/// @param listClosesAt until then, staff can take an exclusion back
+/// @param listClosesAt when the entry list closes, which is also the deadline for removing an
+///   exclusion
 /// @param winsMax how many of the wines one person can win; absent for all
-/// @param beacon absent if only the shop's secret decides
+/// @param beacon the beacon round, or null if the draw uses only the shop's secret
 public record BallotTerms(
         Instant entriesUntil,
         Instant listClosesAt,
@@ -26,7 +27,7 @@ public record BallotTerms(
         return listClosesAt.minus(half.compareTo(OBJECTION_MIN) > 0 ? half : OBJECTION_MIN);
     }
 
-    /// @param offer of the kind BALLOT
+    /// @param offer an offer of kind BALLOT
     public static BallotTerms of(Offer offer) {
         return Objects.requireNonNull(offer.first().plan().ballot());
     }

@@ -19,10 +19,14 @@ public interface Beacon {
     /// @return empty while the round cannot be had
     Optional<Value> find(Round round);
 
-    /// A round of a drand chain. Hashes and keys are hexadecimal.
+    /// A round of the drand randomness beacon.
     ///
-    /// @param genesisTime of round 1, in seconds since 1970
-    /// @param period between two rounds, in seconds
+    /// @param chainHash the chain hash, in hexadecimal
+    /// @param publicKey the chain's public key, in hexadecimal
+    /// @param scheme the chain's signature scheme
+    /// @param genesisTime the time of round 1, in seconds since the Unix epoch
+    /// @param period the interval between rounds, in seconds
+    /// @param round the round number
     record Round(
             String chainHash,
             String publicKey,

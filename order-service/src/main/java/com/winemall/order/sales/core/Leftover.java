@@ -5,11 +5,12 @@ import com.winemall.contracts.SaleId;
 import jakarta.validation.constraints.NotNull;
 import org.jspecify.annotations.Nullable;
 
-/// Where the units go that neither shares nor allocation requests have taken.
+/// The destination of an allocation's unclaimed units.
 ///
-/// @param releaseId for [Destination#RELEASE] only: the release of the same product to which they
-///   are transferred
-/// @param itemId the item of that release which sells the product
+/// @param to the destination: `SALE` for general sale, `RELEASE` for a release, or `STAFF` to keep
+///   the units reserved for staff to grant
+/// @param releaseId the ID of the target release, which must sell the same product; `RELEASE` only
+/// @param itemId the ID of the target release's item for the product
 public record Leftover(
         @NotNull Destination to, @Nullable SaleId releaseId, @JsonIgnore @Nullable SaleId itemId) {
 

@@ -39,7 +39,7 @@ public final class LockedShare {
     /// Places one order for units of the share, or for none of them. The customer can take those
     /// again that the order gives back.
     ///
-    /// @param quantities by the id of their item; there is at least one, and none is 0
+    /// @param quantities the non-zero quantities by item ID; never empty
     /// @param key a repeated request with the same key gets the same order
     /// @return the draw of the order's first line
     public AllocationOrderResult take(Map<SaleId, Integer> quantities, @Nullable String key) {
@@ -140,8 +140,8 @@ public final class LockedShare {
 
     /// Requests units of one wine beyond the share.
     ///
-    /// @param quantity 0 withdraws the allocation request, which is possible until a part of it is
-    ///   granted
+    /// @param quantity the units requested; 0 withdraws the request, which is allowed until part of
+    ///   it is granted
     public Optional<SaleRefusal> request(SaleId item, int quantity) {
         var part = partOf(item);
         if (part.last(it -> it.action() == Action.GRANTED).isPresent()) {

@@ -15,7 +15,7 @@ public final class LockedShares {
     private final SaleContext context;
     private final Map<SaleId, AllocationChanges> lists = new HashMap<>();
 
-    /// @param holdings reads an item's shares and orders of the customers whose shares are locked
+    /// @param holdings the lookup for an item's shares and orders, limited to the locked customers
     public LockedShares(
             Offer offer, Function<SaleId, AllocationBalances> holdings, SaleContext context) {
         this.offer = offer;

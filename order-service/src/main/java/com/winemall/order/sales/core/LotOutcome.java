@@ -3,7 +3,8 @@ package com.winemall.order.sales.core;
 /// What the file of a ballot's outcomes has said about a lot so far.
 ///
 /// @param held the units that the lot has now
-/// @param writtenOff as in [WonOrder], like `shopsFault` and `givenUp`
+/// @param writtenOff the units written off; defined in [WonOrder], as are `shopsFault` and
+///   `givenUp`
 public record LotOutcome(Stage stage, int held, int writtenOff, int shopsFault, int givenUp) {
 
     /// Returns the outcome of a lot that the file has not named yet.

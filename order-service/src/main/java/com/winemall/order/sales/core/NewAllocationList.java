@@ -40,6 +40,6 @@ public record NewAllocationList(SequencedMap<CustomerId, List<Integer>> rows) {
         return column;
     }
 
-    /// @param index of the item, from 0
+    /// @param index the 0-based item index
     public record RefusedColumn(int index, SaleRefusal why) {}
 }

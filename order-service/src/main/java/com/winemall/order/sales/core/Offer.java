@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// The wines that are sold together, on one page and in one order. Each is a [Sale] of its own, and
 /// all have the same kind, name, times and safeguards (ADR 91).
 ///
-/// @param items in the merchant's order
+/// @param items the items, in the order set by the merchant
 public record Offer(List<Sale> items) {
 
     public static final int ITEMS_MAX = 12;

@@ -11,8 +11,9 @@ import java.util.function.Function;
 /// An item can refuse after an earlier one has changed, so the caller rolls back after a refusal.
 public record OfferRules(LockedOffer offer) {
 
-    /// @param plans one for each item that the offer is to have, in their order
-    /// @param leftover of an item that gets a new wine
+    /// @param plans the plans for all items of the updated offer, in order
+    /// @param leftover the function that supplies the leftover destination for an item whose wine
+    ///   changes
     public Optional<SaleRefusal> replan(
             List<SalePlan> plans, Function<SalePlan, Leftover> leftover, String staff) {
         if (!offer.current().wines().equals(plans.stream().map(SalePlan::productId).toList())) {

@@ -4,7 +4,7 @@ import java.util.List;
 
 /// How far the file of a ballot's outcomes is written. [BallotOutcomes] adds to it.
 ///
-/// @param lastHash of its last line; empty while it has none
+/// @param lastHash the hash of the last line; empty for an empty file
 /// @param wines what the file has said about each item so far
 public record OutcomeFile(int lines, String lastHash, List<Wine> wines) {
 
@@ -17,7 +17,7 @@ public record OutcomeFile(int lines, String lastHash, List<Wine> wines) {
         return new OutcomeFile(0, "", wines);
     }
 
-    /// @param units that are free, that lots hold, or that their orders have written off
+    /// @param units the units that are free, held by lots, or written off by their orders
     /// @param writtenOff the total of the wine's [Shrinkage]
     /// @param soldAtCounter the total of the wine's [Shrinkage]
     public record Wine(int units, int writtenOff, int soldAtCounter, boolean closed) {

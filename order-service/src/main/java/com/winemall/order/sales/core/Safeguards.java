@@ -7,15 +7,15 @@ import java.time.temporal.ChronoUnit;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// What protects a release against scripts, and against people with many accounts. If both
-/// `confirmedBefore` and `boughtBefore` are set, an account needs only one of them.
+/// A release's protection against bots and duplicate accounts. If both `confirmedBefore` and
+/// `boughtBefore` are set, an account must meet only one.
 ///
-/// @param lotteryWindow how long before an opening the lottery takes entries; absent for one second
-/// @param confirmedBefore admits accounts whose e-mail address was confirmed before this time
-/// @param boughtBefore if true, admits customers with a paid order from before the release was
-///   planned
-/// @param reviewed if true, paid orders of different customers that share a mailbox, a phone
-///   number, an address or a card are held for staff
+/// @param lotteryWindow how long the lottery accepts entries before an opening, as an ISO 8601
+///   duration; defaults to one second
+/// @param confirmedBefore the time before which an account's email address must have been confirmed
+/// @param boughtBefore true to admit customers who paid for an order before the release was created
+/// @param reviewed true to hold paid orders for review when different customers share a mailbox,
+///   phone number, address or card
 public record Safeguards(
         @Nullable Duration lotteryWindow,
         @Nullable Instant confirmedBefore,
@@ -44,7 +44,8 @@ public record Safeguards(
 
     /// Whether an account may enter without having bought before.
     ///
-    /// @param confirmedAt null if the access token does not say
+    /// @param confirmedAt when the email address was confirmed, or null if the access token lacks
+    ///   the claim
     public boolean admitsAccount(@Nullable Instant confirmedAt) {
         return confirmedBefore == null
                 ? boughtBefore == null

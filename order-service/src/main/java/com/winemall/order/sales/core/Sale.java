@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
 
 /// The limited sale of one wine as it is stored. [LockedSale] has the rules that change it.
 ///
-/// @param id also names its allotment in product-service
-/// @param plan has no price until the units are allotted, if they are sold at the list price
-/// @param wine its title for the mails; absent until the units are allotted
+/// @param id the sale ID, which also identifies its allotment in product-service
+/// @param plan the configuration; a sale at list price has no price until its units are allotted
+/// @param wine the wine's title for emails; null until the units are allotted
 /// @param unitMl the millilitres in one unit; absent as long as the title is
 /// @param opensAt the actual start, which an operator may bring forward
 /// @param requests how often it has asked product-service for units; part of each command's id
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// @param available the units that product-service had for it at its last answer. It is absent
 ///   until a new plan is answered, and once the units are allotted
 /// @param dueAt when [LockedSale#handleDue] has something to do next
-/// @param deletedAt absent unless it was planned by mistake, and is hidden
+/// @param deletedAt when the sale was soft-deleted, or null
 public record Sale(
         SaleId id,
         SaleKind kind,
@@ -163,15 +163,15 @@ public record Sale(
     /// The place of a sale in its [Offer].
     ///
     /// @param offerId the id of the first item, which is the `saleId` of all their orders
-    /// @param position from 0
+    /// @param position the 0-based item index
     public record Item(SaleId offerId, int position) {}
 
     /// What the customers on the list of an allocation were told.
     ///
-    /// @param sentAt absent until the offers are sent
-    /// @param ticket counts the notices, so that two of them are never taken for the same one
-    /// @param countFrom closed days from this time on have yet to be added to the end; absent if
-    ///   that is the time at which the offers were sent
+    /// @param sentAt when the offers were sent; null until then
+    /// @param ticket the notice counter, which keeps distinct notices from being deduplicated
+    /// @param countFrom the time from which closed days have yet to extend the end; null means when
+    ///   the offers were sent
     public record Offers(
             @Nullable Instant sentAt, boolean reminded, long ticket, @Nullable Instant countFrom) {
 

@@ -24,7 +24,7 @@ public record SaleCancellation(
         return dueAt == null;
     }
 
-    /// @param customers who were told in this step
+    /// @param customers the customers notified in this step
     SaleCancellation after(List<CustomerId> customers, @Nullable Instant next) {
         var last = customers.isEmpty() ? toldUntil : customers.getLast().value();
         return new SaleCancellation(message, requestedAt, last, told + customers.size(), next);

@@ -15,8 +15,8 @@ import java.util.function.ToIntFunction;
 
 /// What the rules of a sale are given from outside.
 ///
-/// @param now is read after the sale was locked
-/// @param ids for new orders
+/// @param now the current time, read after locking the sale
+/// @param ids the ID generator for new orders
 /// @param packSizes the bottles in one unit of each wine
 /// @param timeToPay the shop's payment window for a plan that has none of its own
 public record SaleContext(

@@ -15,10 +15,10 @@ import java.util.Set;
 /// What the rules have decided apart from the sale's own row. The caller stores and sends all of it
 /// with the same commit.
 ///
-/// @param shares that were added or changed
-/// @param unlisted customers whose shares are deleted
-/// @param requests of a release that have had their turn
-/// @param notices become mails to customers
+/// @param shares the added or changed shares
+/// @param unlisted the customers whose shares are deleted
+/// @param requests the release's allocation requests that were processed
+/// @param notices the notices to email to customers
 public record SaleEffects(
         List<Order> placedOrders,
         Set<OrderId> cancelledOrders,

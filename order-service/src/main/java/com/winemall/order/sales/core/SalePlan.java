@@ -13,24 +13,30 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// What the merchant decides about a sale. An allocation has the defaults of the terms that only
-/// releases have: `perCustomer`, `hasWaitlist`, `arrivalsPerSecond`, `tiers` and `safeguards`.
+/// A sale's configuration. Allocations use the defaults for the release-only fields `perCustomer`,
+/// `hasWaitlist`, `arrivalsPerSecond`, `tiers` and `safeguards`.
 ///
-/// @param price of one unit in minor units; absent for the list price
-/// @param startsAt planned start
-/// @param perCustomer units that one customer may have, paid or not
-/// @param hasWaitlist whether customers may join the waitlist once the release is sold out
-/// @param arrivalsPerSecond rate of the waiting room; absent for the default
-/// @param tiers empty if it opens to all at once; see [TierSchedule]
-/// @param paymentWindow the time to pay for customers who get units from the waitlist or for an
-///   allocation request; absent for the shop's default, which a release or a ballot takes over when
-///   it opens
-/// @param message the merchant's words in the offers of an allocation. Only staff and the customers
-///   on its list can read them
-/// @param paymentMethods those of the shop's methods that its customers may use; empty for all of
-///   them
-/// @param minimumBottles that a customer has to order from the whole offer; 0 for no minimum
-/// @param ballot absent unless it is one
+/// @param name the sale name
+/// @param productId the product ID
+/// @param quantity the number of units (bottles or cases) in the sale
+/// @param price the unit price, in minor units of the shop's currency; null if the list price
+///   applies and is not yet known
+/// @param startsAt when the sale is scheduled to start
+/// @param endsAt when the sale ends
+/// @param perCustomer the purchase limit per customer, counting paid and unpaid units
+/// @param hasWaitlist whether customers can join a waitlist once the release sells out
+/// @param arrivalsPerSecond the waiting room's admission rate, in customers per second; defaults to
+///   2,000
+/// @param tiers the access tiers, in opening order. Without tiers, the sale opens to all customers
+///   at once
+/// @param paymentWindow the payment window for waitlist and allocation request orders, as an ISO
+///   8601 duration; absent for the shop's default, which a release or ballot adopts when it opens
+/// @param safeguards the protection against bots and duplicate accounts
+/// @param message the message in an allocation's offers, visible only to staff and listed customers
+/// @param paymentMethods the accepted payment methods; defaults to all of the shop's methods
+/// @param minimumBottles the minimum order size across the sale's wines, in bottles; 0 for no
+///   minimum
+/// @param ballot the schedule and rules; ballots only
 public record SalePlan(
         String name,
         ProductId productId,

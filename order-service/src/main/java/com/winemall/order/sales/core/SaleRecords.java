@@ -30,7 +30,7 @@ public interface SaleRecords {
     /// Returns the customers who were admitted, waitlisted or offered a share, ordered by their
     /// ids.
     ///
-    /// @param after null for the first ones
+    /// @param after the pagination cursor, or null for the first page
     List<CustomerId> participants(@Nullable UUID after, int max);
 
     /// Returns whether an allocation is going to transfer its rest to this sale.
@@ -54,8 +54,8 @@ public interface SaleRecords {
     /// customers still have an order of the release.
     List<AllocationRequest> lockNextRequests(int max);
 
-    /// @param open orders that have neither ended nor left the shop
-    /// @param sent orders that were shipped or collected, and cannot be cancelled
+    /// @param open the number of orders that have not ended, shipped or been collected
+    /// @param sent the shipped or collected orders, which cannot be cancelled
     record OrderCounts(int open, int cancelled, List<OrderId> sent) {}
 
     /// @param mayGrow whether orders are unpaid, or are giving their units back

@@ -41,14 +41,14 @@ public sealed interface SaleRefusal {
 
     /// The change would be worse for the customers who have entered.
     ///
-    /// @param term of the plan, as the HTTP API names it
+    /// @param term the plan field's name in the HTTP API
     /// @param what a sentence that says what can no longer be done
     record AgainstEntrants(String term, String what) implements SaleRefusal {}
 
     /// The caller has decided about the sale as a member of staff, and so cannot enter it.
     record HasDecided() implements SaleRefusal {}
 
-    /// @param row of the new list, from 0
+    /// @param row the 0-based row index in the new list
     record LessThanTaken(int row, int taken) implements SaleRefusal {}
 
     record RequestGranted() implements SaleRefusal {}

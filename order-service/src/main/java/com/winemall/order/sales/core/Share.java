@@ -4,9 +4,10 @@ import com.winemall.contracts.CustomerId;
 
 /// A row of an allocation's list.
 ///
-/// @param position in the merchant's list, which is the order of the allocation requests
-/// @param quantity units that are the customer's until the end; 0 if the customer can only make a
-///   request
+/// @param position the position in the merchant's list, which sets the priority of allocation
+///   requests
+/// @param quantity the units reserved for the customer until the end; 0 if the customer can only
+///   make a request
 /// @param requested the units that the customer requests beyond the share
 /// @param declined whether the customer has declined the part of the share that is not taken yet
 /// @param removed whether the customer was taken off the list, and only keeps what was ordered

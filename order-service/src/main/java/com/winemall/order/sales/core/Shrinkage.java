@@ -6,13 +6,14 @@ import org.jspecify.annotations.Nullable;
 /// The units that a sale has given up since it got its allotment (ADR 58). The plan's quantity is
 /// without them, and the quantities in messages of product-service include them.
 ///
-/// @param givenBack units that went back to the stock
-/// @param writtenOff units that broke or were lost
-/// @param reason for the last units that were written off
+/// @param givenBack the units returned to stock
+/// @param writtenOff the units broken or lost
+/// @param reason the reason for the latest write-off
 /// @param writtenOffAt when these were written off; null if that is not known
 /// @param confirmed whether product-service has taken all these units out of the allotment
-/// @param taken units that were sold at the counter (ADR 88)
-/// @param lacking further units that were sold there, and that the plan's quantity still includes
+/// @param taken the units sold at the point of sale (ADR 88)
+/// @param lacking the further units sold at the point of sale that the plan's quantity still
+///   includes
 public record Shrinkage(
         int givenBack,
         int writtenOff,

@@ -10,12 +10,13 @@ import java.time.temporal.ChronoUnit;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// The customers who can enter a release from a given time.
+/// An access tier: the customers who can enter a release from a given time.
 ///
-/// @param grade absent for all customers, or for a group
-/// @param quantity the units for sale until the next tier opens; absent for all remaining units
-/// @param perCustomer units that one customer may have; absent for the release's limit
-/// @param groupId one of the merchant's groups, instead of a grade
+/// @param grade the eligible customer grade; absent for all customers or a group
+/// @param opensAt when the tier opens
+/// @param quantity the units on sale until the next tier opens; defaults to all remaining units
+/// @param perCustomer the purchase limit per customer, in units; defaults to the release's limit
+/// @param groupId the eligible customer group's ID, instead of a grade
 public record Tier(
         @Nullable Grade grade,
         @NotNull Instant opensAt,

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 /// have. A customer in two tiers gets the earlier opening and the higher limit, not the sum of the
 /// limits.
 ///
-/// @param release its tiers are in the order of their openings; the last is for all customers
+/// @param release the release, whose tiers are in opening order, with the last open to all
+///   customers
 public record TierSchedule(Sale release) {
 
     /// Units that are kept for tiers that have not opened yet.

@@ -7,12 +7,12 @@ import org.jspecify.annotations.Nullable;
 
 /// The order of a lot, with the units of that lot's wine.
 ///
-/// @param reason absent until the order has ended
-/// @param quantity in its line, which an ended order keeps
-/// @param writtenOff units that have left the order, and are not for sale again
-/// @param shopsFault units that have left it through no choice of the customer
-/// @param givenUp units that were refunded at the customer's request
-/// @param unitsKept that product-service has not taken back from it
+/// @param reason the cancellation reason; null until the order ends
+/// @param quantity the line quantity, which an ended order retains
+/// @param writtenOff the units removed from the order and not restocked
+/// @param shopsFault the units removed through no choice of the customer
+/// @param givenUp the units refunded at the customer's request
+/// @param unitsKept the units that product-service has not taken back from the order
 public record WonOrder(
         OrderStatus status,
         @Nullable CancelReason reason,

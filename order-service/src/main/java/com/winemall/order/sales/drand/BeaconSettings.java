@@ -7,8 +7,8 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /// @param enabled whether new ballots can name a round; those that have named one still need it
-/// @param relays are asked in this order, and need not be trusted
-/// @param timeLimit for the call of one relay
+/// @param relays the relays, tried in order; they need not be trusted
+/// @param timeLimit the request timeout per relay
 @ConfigurationProperties("winemall.beacon")
 record BeaconSettings(
         @DefaultValue("true") boolean enabled,
@@ -33,8 +33,8 @@ record BeaconSettings(
 
     /// A chain with the scheme [DrandBeacon#SCHEME]. The default is drand's quicknet.
     ///
-    /// @param genesisTime of round 1, in seconds since 1970
-    /// @param period between two rounds, in seconds
+    /// @param genesisTime the time of round 1, in seconds since the Unix epoch
+    /// @param period the interval between rounds, in seconds
     record Chain(
             @DefaultValue(Chain.QUICKNET_HASH) String hash,
             @DefaultValue(Chain.QUICKNET_KEY) String publicKey,

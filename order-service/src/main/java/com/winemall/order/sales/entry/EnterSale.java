@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A customer's request for units of an offer.
 ///
-/// @param eligibility decides about the tier, if the release has any
+/// @param eligibility the customer attributes that determine the tier, if the release has tiers
 /// @param period the account can enter only releases that open within this period
 /// @param confirmedAt when the account's e-mail address was confirmed; null if the token does not
 ///   say
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// @param quantities the units by the id of their item; there is at least one, and none is 0
 /// @param acceptsFewer whether the customer takes fewer units if too few are left
 /// @param key a repeated request with the same key gets the same answer
-/// @param ticket from the waiting room
+/// @param ticket the waiting room ticket
 /// @param arrivedAt when the entry arrived at the gateway; null for now
 public record EnterSale(
         Offer offer,

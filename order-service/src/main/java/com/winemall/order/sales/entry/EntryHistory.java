@@ -68,7 +68,7 @@ public class EntryHistory implements RetentionPolicyProvider {
 
     /// Lists the results of a release's entries, the newest first.
     ///
-    /// @param outcome null for all
+    /// @param outcome the outcome filter, or null for all outcomes
     public List<PastEntry> page(SaleId event, @Nullable EntryOutcome outcome, Paging paging) {
         return jdbc.sql(
                         """
@@ -107,7 +107,7 @@ public class EntryHistory implements RetentionPolicyProvider {
     /// Customers whose bottles of one item are set aside and not paid for, in the order of their
     /// numbers.
     ///
-    /// @param paging its `after` is the id of a holder's order
+    /// @param paging the page request, whose cursor is a holder's order ID
     public List<Holder> holders(SaleId event, Paging paging) {
         return jdbc.sql(
                         """
@@ -156,9 +156,14 @@ public class EntryHistory implements RetentionPolicyProvider {
                         KEPT_AFTER_THE_END));
     }
 
-    /// @param outcome a string instead of an [EntryOutcome], because a newer version of this
-    ///   service may have written other values
-    /// @param number position among the admitted customers, from 1
+    /// A recorded entry attempt in a release.
+    ///
+    /// @param id the entry ID
+    /// @param customerId the customer ID
+    /// @param outcome the entry outcome. Newer versions may add values
+    /// @param orderId the resulting order's ID, if any
+    /// @param number the admission sequence number, starting at 1
+    /// @param at the time of the attempt
     public record PastEntry(
             UUID id,
             CustomerId customerId,
@@ -167,8 +172,15 @@ public class EntryHistory implements RetentionPolicyProvider {
             @Nullable Long number,
             Instant at) {}
 
+    /// A customer with reserved, unpaid units in a release.
+    ///
+    /// @param number the admission sequence number, starting at 1
+    /// @param customerId the customer ID
+    /// @param orderId the order ID
+    /// @param quantity the number of units reserved
+    /// @param orderStatus the current order status
     /// @param since when the customer was admitted
-    /// @param paymentDueAt absent until the saga has decided
+    /// @param paymentDueAt the payment deadline; absent while the order is pending
     public record Holder(
             long number,
             CustomerId customerId,

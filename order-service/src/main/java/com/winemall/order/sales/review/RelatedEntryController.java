@@ -34,16 +34,18 @@ class RelatedEntryController {
         this.members = members;
     }
 
-    /// The pages count entries and not groups, because one group can have thousands of entries.
+    /// Paginates by entry instead of by group, because one group can have thousands of entries.
+    ///
+    /// @param id the sale ID
     @Operation(
-            summary = "List the related entries of a ballot",
+            summary = "List a ballot's related entries",
             description =
                     """
-                    These are the entries that share a `MAILBOX`, or whose customers' orders share a
-                    `PHONE`, `ADDRESS` or `CARD`, and all excluded entries. The largest `group`
-                    comes first, and may continue on the next page. Each call compares all entries,
-                    so do not poll it. The answer is 404 if the event is no ballot, and 503 while
-                    user-service is down.
+                    Returns entries that share a `MAILBOX`, entries whose customers' orders share a
+                    `PHONE`, `ADDRESS` or `CARD`, and all excluded entries. Groups are sorted
+                    largest first and can span pages. Each request compares all entries, so do not
+                    poll this endpoint. Returns 404 if the sale is not a ballot, and 503 if
+                    user-service is unavailable.
                     """)
     @RolesAllowed("SUPPORT")
     @ProblemCodes("404 EVENT_NOT_FOUND")
@@ -85,10 +87,16 @@ class RelatedEntryController {
         }
     }
 
-    /// @param group from 1, beginning with the largest; it can change while entries are taken
-    /// @param shared by at least two entries of the group
-    /// @param email absent if the account was deleted; the name is then absent, too
-    /// @param excludedBy the name of a member of staff
+    /// A ballot entry that shares details with other entries or was excluded.
+    ///
+    /// @param group the group number, starting at 1 for the largest; can change while entries are
+    ///   open
+    /// @param groupSize the number of entries in the group
+    /// @param shared the attributes shared by at least two entries in the group
+    /// @param customerId the customer ID
+    /// @param name the customer's name; absent if the account was deleted
+    /// @param email the customer's email address; absent if the account was deleted
+    /// @param excludedBy the name of the staff member who excluded the entry, if any
     record RelatedEntry(
             int group,
             int groupSize,

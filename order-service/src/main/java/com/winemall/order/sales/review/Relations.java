@@ -29,7 +29,7 @@ final class Relations<T> {
 
     /// A member may have several values of one trait.
     ///
-    /// @param hash from [MatchAttribute]; null if the member has no such value
+    /// @param hash the hash from [MatchAttribute], or null if the member has no such value
     void note(int member, MatchAttribute trait, @Nullable String hash) {
         if (hash != null) {
             var noted =
@@ -109,6 +109,6 @@ final class Relations<T> {
 
     private record Values(LongStream.Builder hashes, IntStream.Builder owners) {}
 
-    /// @param shared by at least two of the members
+    /// @param shared the attributes shared by at least two members
     record Group<T>(Set<MatchAttribute> shared, List<T> members) {}
 }

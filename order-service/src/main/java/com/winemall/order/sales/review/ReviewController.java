@@ -59,14 +59,14 @@ class ReviewController {
         this.members = members;
     }
 
-    /// Groups with an order on hold come first.
+    /// @param id the sale ID
     @Operation(
-            summary = "List the groups of related orders of a release",
+            summary = "List a release's related orders",
             description =
                     """
-                    A group has paid orders of different customers that share a `MAILBOX`, `PHONE`,
-                    `ADDRESS` or `CARD`. Groups with an order on hold come first. The answer is 503
-                    while user-service is down.
+                    Returns groups of paid orders from different customers that share a `MAILBOX`,
+                    `PHONE`, `ADDRESS` or `CARD`. Groups with an order on hold come first. Returns
+                    503 if user-service is unavailable.
                     """)
     @RolesAllowed("SUPPORT")
     @ProblemCodes("404 EVENT_NOT_FOUND")
@@ -104,15 +104,14 @@ class ReviewController {
                 .toList();
     }
 
-    /// Ends the hold for review. The request can be repeated safely, and a hold for another reason
-    /// stays.
+    /// @param id the order ID
     @Operation(
-            summary = "Let an order go that is held for review",
+            summary = "Approve an order held for review",
             description =
                     """
-                    The call ends the hold `REVIEW`, and can be repeated. The order is compared with
-                    others again only if its address or phone number changes. No member of staff can
-                    clear an own order.
+                    Releases the `REVIEW` hold; other holds remain. The request is idempotent. The
+                    order is checked again only if its address or phone number changes. Staff cannot
+                    approve their own orders.
                     """)
     @RolesAllowed("SUPPORT")
     @ProblemCodes({"403 CONFLICT_OF_INTEREST", "403 OWN_ORDER", "404 ORDER_NOT_FOUND"})
@@ -135,12 +134,23 @@ class ReviewController {
                 .log("order cleared");
     }
 
+    /// A group of paid orders from different customers with matching details.
+    ///
+    /// @param shared the attributes that the orders share
+    /// @param orders the orders in the group
     record ReviewGroup(Set<MatchAttribute> shared, List<ReviewedOrder> orders) {}
 
-    /// @param email absent if the account was deleted; the name is then absent, too
-    /// @param address absent unless the order is for delivery
-    /// @param held whether it waits for a decision of staff
-    /// @param clearedBy the name of the member of staff who has cleared the order
+    /// An order in a review group.
+    ///
+    /// @param id the order ID
+    /// @param customerId the customer ID
+    /// @param name the customer's name; absent if the account was deleted
+    /// @param email the customer's email address; absent if the account was deleted
+    /// @param address the address; delivery orders only
+    /// @param quantity the number of units ordered
+    /// @param status the order status
+    /// @param held whether the order is awaiting staff review
+    /// @param clearedBy the name of the staff member who approved the order
     record ReviewedOrder(
             OrderId id,
             CustomerId customerId,

@@ -173,7 +173,7 @@ class Reviews implements OrderBatchListener, PayerListener, RetentionPolicyProvi
                 .list();
     }
 
-    /// @param fingerprint null if the order has no card to compare
+    /// @param fingerprint the card fingerprint, or null if the order has no card to compare
     void noteCard(Due due, @Nullable String fingerprint) {
         jdbc.sql(
                         "update order_review set card = :card, card_is_known = true where order_id = :order")
@@ -250,7 +250,7 @@ class Reviews implements OrderBatchListener, PayerListener, RetentionPolicyProvi
 
     record Due(OrderId orderId, boolean isCardKnown, long revision) {}
 
-    /// @param traits hashes, which can only be compared
+    /// @param traits the attribute hashes, usable only for comparison
     /// @param clearedBy the name of a member of staff
     record Row(OrderId orderId, Map<MatchAttribute, String> traits, @Nullable String clearedBy) {}
 }

@@ -86,13 +86,14 @@ class AllocationRequestController {
         this.ids = ids;
     }
 
+    /// @param id the sale ID
+    /// @param productId the product ID of a wine in the sale; defaults to the first wine
     @Operation(
-            summary = "Get the customer's allocation request",
+            summary = "Retrieve your allocation request",
             description =
                     """
-                    `quantity` is the number of units that the customer asks for beyond
-                    `perCustomer` or beyond the share. With several wines, the call is about the one
-                    in `productId`, or else about the first.
+                    `quantity` is the number of units requested beyond `perCustomer` or the caller's
+                    share.
                     """)
     @RolesAllowed("CUSTOMER")
     @ProblemCodes("404 EVENT_NOT_FOUND")
@@ -105,20 +106,20 @@ class AllocationRequestController {
         return actions.of(sale).requestOf(sale, caller);
     }
 
+    /// @param id the sale ID
+    /// @param productId the product ID of a wine in the sale; defaults to the first wine
     @Operation(
-            summary = "Request more bottles",
+            summary = "Create or update your allocation request",
             description =
                     """
-                    In a release, the customer needs an order of the event, and gets
-                    `ENTRY_NOT_FOUND` otherwise. In an allocation, all customers on the list can
-                    make an allocation request until the end. A granted request cannot change. With
-                    several wines, the call is about the one in `productId`, or else about the
-                    first.
+                    Requests additional units. In a release, the caller must have an order in the
+                    sale, or the request fails with `ENTRY_NOT_FOUND`. In an allocation, any listed
+                    customer can make a request until it ends. A granted request cannot be changed.
 
-                    The units that are left when an event ends go to its requests before they go on
-                    sale. The requests get one unit each in turn, oldest first, and each becomes one
-                    order. While requests are open, the event also waits for the units of its unpaid
-                    orders. Staff grant the requests that are made later.
+                    When a sale ends, leftover units go to requests before general sale. They are
+                    distributed round-robin, oldest request first, with one order per request. While
+                    requests are open, the sale also waits for units from unpaid orders. Staff grant
+                    later requests manually.
                     """)
     @RolesAllowed("CUSTOMER")
     @NoStaffDecision
@@ -147,13 +148,11 @@ class AllocationRequestController {
         return new OwnRequest(body.quantity(), null, null);
     }
 
+    /// @param id the sale ID
+    /// @param productId the product ID of a wine in the sale; defaults to the first wine
     @Operation(
-            summary = "Withdraw the customer's allocation request",
-            description =
-                    """
-                    A granted allocation request cannot be withdrawn. With several wines, the call
-                    is about the one in `productId`, or else about the first.
-                    """)
+            summary = "Withdraw your allocation request",
+            description = "A granted request cannot be withdrawn.")
     @RolesAllowed("CUSTOMER")
     @NoStaffDecision
     @ProblemCodes({
@@ -174,12 +173,14 @@ class AllocationRequestController {
         actions.of(sale).withdrawRequest(sale, caller);
     }
 
+    /// @param id the sale ID
+    /// @param productId the product ID of a wine in the sale; defaults to the first wine
     @Operation(
-            summary = "List the requests for more bottles of a sale event",
+            summary = "List allocation requests",
             description =
                     """
-                    The oldest open allocation request comes first. With several wines, the call is
-                    about the one in `productId`, or else about the first.
+                    Returns the requests for one wine in a sale, starting with the oldest open
+                    request.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes("404 EVENT_NOT_FOUND")
@@ -193,14 +194,19 @@ class AllocationRequestController {
         return PageOf.of(page, paging, () -> requests.count(event)).map(RequestView::of);
     }
 
-    /// Waits a few seconds for the saga, so that staff learn whether the units were still there.
+    /// Waits a few seconds for the saga, so that the response shows whether stock was still
+    /// available.
+    ///
+    /// @param id the sale ID
+    /// @param productId the product ID of a wine in the sale; defaults to the first wine
+    /// @param wishId the allocation request ID
     @Operation(
-            summary = "Grant a request",
+            summary = "Grant an allocation request",
             description =
                     """
-                    The customer gets an order at the event's price, and has the `paymentWindow` to
-                    pay. `WISH_GRANTED` has the `orderId`. The answer is `EVENT_NOT_CLOSED` until
-                    the event has returned its units.
+                    Places an order at the sale price, payable within `paymentWindow`.
+                    `WISH_GRANTED` includes the existing `orderId`. Fails with `EVENT_NOT_CLOSED`
+                    until the sale has returned its units to stock.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes({
@@ -265,12 +271,22 @@ class AllocationRequestController {
         return known.item(known.release(id).id().value(), productId).id();
     }
 
-    /// Units that a customer requests, or that staff grant.
+    /// The quantity of an allocation request or grant.
+    ///
+    /// @param quantity the number of units to request or grant
     @Schema(name = "NewWish")
     record NewRequest(@NotNull @Min(1) @Max(SalePlan.PER_CUSTOMER_MAX) Integer quantity)
             implements StrictBody {}
 
-    /// An [AllocationRequest] with the names of the HTTP API.
+    /// An allocation request: a customer's request for additional units.
+    ///
+    /// @param id the allocation request ID
+    /// @param eventId the sale ID
+    /// @param customerId the customer ID
+    /// @param quantity the number of units requested
+    /// @param wishedAt when the request was made
+    /// @param granted the number of units granted, if any
+    /// @param orderId the ID of the order placed for the request, if any
     @Schema(name = "Wish")
     record RequestView(
             UUID id,

@@ -16,11 +16,14 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// The terms of a ballot as staff enter them.
+/// A ballot's schedule and rules.
 ///
-/// @param listClosesAt absent for `entriesUntil`
-/// @param winsMax how many of the wines one person can win; absent for all
-/// @param usesBeacon absent to use the beacon if the shop has one
+/// @param entriesUntil the entry deadline
+/// @param listClosesAt when the entry list closes; defaults to `entriesUntil`
+/// @param drawAt the scheduled time of the draw
+/// @param winsMax the maximum number of wines that one customer can win; absent for no limit
+/// @param usesBeacon whether the draw uses the public randomness beacon; defaults to true if the
+///   shop has one configured
 record BallotForm(
         @NotNull Instant entriesUntil,
         @Nullable Instant listClosesAt,

@@ -5,13 +5,21 @@ import com.winemall.order.sales.core.Beacon;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// The terms and the progress of a ballot.
+/// A ballot's rules and progress.
 ///
-/// @param exclusionsUntil until then, staff can exclude entries
-/// @param beacon absent if only the shop's secret decides
-/// @param entries that were not withdrawn
-/// @param listHash of the last line of the list of lots; absent until that is published
-/// @param listReceipt a compact JWS of `listHash`; it may be absent if version 1.0.0 ran the ballot
+/// @param entriesUntil the entry deadline
+/// @param exclusionsUntil the deadline for staff to exclude entries
+/// @param listClosesAt when the entry list is scheduled to close
+/// @param drawAt the scheduled time of the draw
+/// @param winsMax the maximum number of wines that one customer can win; absent for no limit
+/// @param beacon the randomness beacon round for the draw; absent if the draw uses only the shop's
+///   secret
+/// @param stage the current stage. `REVIEW`: entries have closed. `LISTED`: the entry list is
+///   published. `DRAWN`: the result is published and the winners have orders
+/// @param entries the number of entries, excluding withdrawn ones
+/// @param listHash the hash of the entry list's last line; absent until the list is published
+/// @param listReceipt a compact JWS of `listHash`; may be absent for ballots run by version 1.0.0
+/// @param listClosedAt when the entry list was closed
 record BallotView(
         Instant entriesUntil,
         Instant exclusionsUntil,

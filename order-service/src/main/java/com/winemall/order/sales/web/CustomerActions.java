@@ -27,8 +27,11 @@ interface CustomerActions {
 
     void withdrawRequest(Sale sale, Caller caller);
 
-    /// @param quantity 0 without an allocation request
-    /// @param orderId the last order that was placed for it
+    /// The current customer's allocation request.
+    ///
+    /// @param quantity the number of units requested; 0 if there is no request
+    /// @param granted the number of units granted, if any
+    /// @param orderId the ID of the most recent order placed for the request
     @Schema(name = "OwnWish")
     record OwnRequest(int quantity, @Nullable Integer granted, @Nullable OrderId orderId) {}
 }

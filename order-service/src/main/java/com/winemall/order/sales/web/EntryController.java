@@ -50,79 +50,77 @@ class EntryController {
         this.idempotency = idempotency;
     }
 
+    /// @param id the sale ID
+    /// @param ticket the waiting room ticket from a previous `QUEUED` response
     @Operation(
-            summary = "Enter a sale event",
+            summary = "Enter a sale",
             description =
                     """
-                    An entry to a release gets one of these outcomes:
+                    Entering a release has one of these outcomes:
 
-                    - 201 `ADMITTED`, with `Location`: the customer has the order `orderId`.
-                      `number` is the place among the admitted customers, counted from 1. If the
-                      order ends unpaid, its customer may enter again.
-                    - 202 `WAITING`: the customer is on the waitlist at `position`. Each returned
-                      unit goes to the first customer on it, who gets a mail and has the
-                      `paymentWindow` to pay.
-                    - 202 `QUEUED`, with `Retry-After`: the customer is in the waiting room. Repeat
-                      the request after `retryAfter` seconds, with the `ticket` in the header
-                      `Queue-Ticket`.
-                    - 202 `IN_LOTTERY`, only with a `lotteryWindow` of more than a second: repeat
-                      the request at `drawAt`, with the same `Idempotency-Key`, to get its result. A
-                      lot that loses gets `WAITING`, also if the event has no `waitingLine`. It gets
-                      `SOLD_OUT` if it asks for more than can come back, and `IN_LOTTERY` again if
-                      the next tier's lottery is already open.
+                    - 201 `ADMITTED`, with `Location`: order `orderId` was placed, and `number` is
+                      the admission number, starting at 1. If the order ends unpaid, the customer
+                      can enter again.
+                    - 202 `WAITING`: the customer is on the waitlist at `position`. Each released
+                      unit goes to the first customer in line, who is emailed and must pay within
+                      `paymentWindow`.
+                    - 202 `QUEUED`, with `Retry-After`: the customer is in the waiting room. Retry
+                      after `retryAfter` seconds, with `ticket` in the `Queue-Ticket` header.
+                    - 202 `IN_LOTTERY`, only if `lotteryWindow` exceeds one second: retry at
+                      `drawAt` with the same `Idempotency-Key` for the result. A losing entry gets
+                      `WAITING`, even without `waitingLine`. It gets `SOLD_OUT` if it requests more
+                      than can become available, or `IN_LOTTERY` if the next tier's lottery is
+                      already open.
 
-                    With `acceptsFewer: true`, the customer gets the units that are free at their
-                    turn if these are fewer than `quantity`, also in a lottery or from the waitlist.
-                    Otherwise they get all or none. A request with the same `Idempotency-Key` gets
-                    the same place until the event ends.
+                    Entries are all-or-nothing by default. With `acceptsFewer: true`, the customer
+                    gets whatever is available at their turn, including in a lottery or on the
+                    waitlist. A retry with the same `Idempotency-Key` keeps its place until the sale
+                    ends.
 
-                    - `INVALID_REQUEST` is also the answer for more units than `perCustomer`, and
-                      for a body of several kilobytes.
-                    - `INVALID_TICKET` means that the ticket is forged, belongs to another customer
-                      or is used up.
-                    - `INELIGIBLE` means that this customer can never enter this event.
-                    - `CONFLICT_OF_INTEREST` is the answer for a member of staff who has decided
-                      about the event.
-                    - `EVENT_NOT_OPEN` is the answer before the `startsAt` that applies to this
-                      customer, which the problem includes, and while the event is paused.
-                    - `ALREADY_ENTERED` has the `orderId` of the customer's unpaid order, or of the
-                      last paid one if another entry would exceed `perCustomer`.
-                    - `IDEMPOTENCY_KEY_REUSED` means that the key was used with another `quantity`
-                      or `acceptsFewer`.
-                    - `SERVICE_UNAVAILABLE` means that Redis is down, or that an earlier request of
-                      this customer is in progress.
+                    - `INVALID_REQUEST`: also returned if the quantity exceeds `perCustomer`, or the
+                      body is several kilobytes long.
+                    - `INVALID_TICKET`: the ticket is forged, used up or issued to another customer.
+                    - `INELIGIBLE`: the customer can never enter this sale.
+                    - `CONFLICT_OF_INTEREST`: the caller is a staff member who made decisions about
+                      the sale.
+                    - `EVENT_NOT_OPEN`: the sale is paused, or has not reached this customer's
+                      `startsAt`, which the error includes.
+                    - `ALREADY_ENTERED`: includes the `orderId` of the customer's unpaid order, or
+                      of the last paid order if another entry would exceed `perCustomer`.
+                    - `IDEMPOTENCY_KEY_REUSED`: the key was used with a different `quantity` or
+                      `acceptsFewer`.
+                    - `SERVICE_UNAVAILABLE`: Redis is unavailable, or the customer's previous
+                      request is still in progress.
 
-                    **Several wines.** The entry takes `items` in place of `quantity`, which is for
-                    the first wine, and gives one admission and one order. Without `acceptsFewer`,
-                    the customer gets all wines in full or `SOLD_OUT`, and only an entry for one
-                    wine can join a waitlist. With it, the customer gets what is left of each wine,
-                    and joins the waitlist of each wine of which nothing is left; a request that
-                    repeats the key of an admission and adds a wine then gets that admission again.
-                    A wine that is cancelled or still lacks its units counts as sold out, and has no
-                    waitlist. Each place that a waitlist serves is an order of its own. In the
-                    `items` of the answer, `quantity` is what was admitted or what a lot asks for,
-                    and 0 for a wine that only has a `position`. The `position` on top is the best
-                    one.
+                    **Multiple wines.** Send `items` instead of `quantity`, which refers to the
+                    first wine. The entry produces one admission and one order. Without
+                    `acceptsFewer`, the customer gets every wine in full or `SOLD_OUT`, and only
+                    single-wine entries can join a waitlist. With it, the customer gets what remains
+                    of each wine and joins the waitlist for each sold-out wine; reusing an
+                    admission's key with an added wine then returns the original admission. A wine
+                    that is cancelled or awaiting stock counts as sold out and has no waitlist. Each
+                    filled waitlist place becomes a separate order. The top-level `position` in the
+                    response is the best position across `items`.
 
-                    `BELOW_MINIMUM` has the `minimumBottles` that this customer has to order now:
-                    those of the event, or all that the customer has bought and could still get if
-                    that is less. The bottles in other customers' unpaid orders could come back, so
-                    they do not lower it. Only the bottles that the entry would get at once count
-                    towards it. A lot is checked when it is taken, and a place on a waitlist has no
-                    minimum.
+                    **Minimum order.** `BELOW_MINIMUM` includes the `minimumBottles` that currently
+                    applies to the customer: the sale's minimum or, if lower, all that the customer
+                    has bought and could still get. Other customers' unpaid orders do not lower it,
+                    because their bottles may be released. Only bottles that the entry would get
+                    immediately count towards it. Draw entries are checked on submission, and
+                    waitlist places have no minimum.
 
-                    **A ballot** answers 202 `IN_LOTTERY`. The entry replaces the customer's earlier
-                    one, and its receipt is mailed unless nothing has changed. The answer is
-                    `EVENT_NOT_OPEN` also for a wine that lacks its bottles, and `EVENT_CLOSED`
-                    after `entriesUntil` and for a wine that was cancelled.
+                    **Ballots** return 202 `IN_LOTTERY`. The entry replaces the customer's previous
+                    one, and a receipt is emailed unless nothing changed. `EVENT_NOT_OPEN` also
+                    applies to a wine awaiting stock. `EVENT_CLOSED` applies after `entriesUntil`
+                    and to a cancelled wine.
 
-                    **An allocation** answers 201 `ADMITTED` with one order for all requested units,
-                    or for none; `acceptsFewer` has no effect. The customer can take units again
-                    that an order has given back. The answer is 400 for a wine that is not on offer
-                    or for more units than are left of the share, `INELIGIBLE` without a share, and
-                    `ALREADY_ENTERED` while an order is unpaid or when the whole share is taken.
-                    `minimumBottles` is at most the sum of the customer's shares, and applies to
-                    each order, also to a second one.
+                    **Allocations** return 201 `ADMITTED` with one order for all requested units, or
+                    fail; `acceptsFewer` is ignored. Units released by an earlier order can be
+                    ordered again. The request fails with 400 if a wine is not on offer or the
+                    quantity exceeds the remaining share, `INELIGIBLE` without a share, and
+                    `ALREADY_ENTERED` if an order is unpaid or the share is used up.
+                    `minimumBottles` is capped at the sum of the customer's shares, and applies to
+                    every order.
                     """)
     @RolesAllowed("CUSTOMER")
     @NoStaffDecision
@@ -163,16 +161,16 @@ class EntryController {
         return entries.answerAlone(id, entries.check(id, caller, body, key, ticket, null));
     }
 
-    /// Leaves the waitlist, the waiting room or the lottery, or declines the share of an
-    /// allocation.
+    /// @param id the sale ID
+    /// @param productId the product ID, to withdraw from only one wine
     @Operation(
-            summary = "Leave the waitlist, the waiting room or the lottery of a sale event",
+            summary = "Withdraw your entry",
             description =
                     """
-                    With `productId`, the call concerns only that wine. The entry to a ballot can be
-                    withdrawn until `entriesUntil`, and a mail confirms that. In an allocation the
-                    call declines the offer: the customer then gets no reminder, but keeps the share
-                    until the end.
+                    Leaves the sale's waitlist, waiting room or lottery. A ballot entry can be
+                    withdrawn until `entriesUntil`, and the withdrawal is confirmed by email. For an
+                    allocation, this declines the offer: the customer gets no reminder, but keeps
+                    the share until the allocation ends.
                     """)
     @RolesAllowed("CUSTOMER")
     @NoStaffDecision
@@ -197,21 +195,22 @@ class EntryController {
         }
     }
 
+    /// @param id the sale ID
+    /// @param optional true to return 204 instead of 404 if there is no entry
     @Operation(
-            summary = "Get the customer's entry in a sale event",
+            summary = "Retrieve your entry",
             description =
                     """
-                    Without an entry, the answer is `ENTRY_NOT_FOUND`, or 204 with `optional=true`.
-                    In a release of several wines it shows the latest unpaid order, or else the
-                    latest paid one, and changes of a position are not pushed. In an allocation it
-                    shows the customer's last order that has not ended.
+                    Fails with `ENTRY_NOT_FOUND` if the caller has no entry, unless `optional=true`.
+                    For a multi-wine release, returns the latest unpaid order, or otherwise the
+                    latest paid one; position changes are not pushed. For an allocation, returns the
+                    latest order that has not ended.
 
-                    After the draw of a ballot, the outcome is `ADMITTED` with the newest `orderId`,
-                    or `WAITING` without a win so far. Each item then has its `place`, and in `won`
-                    the units with which its `orderId` was placed. `lost` counts further units of
-                    its published win that the shop no longer has. `excluded` is true while staff
-                    have excluded the entry, and `exclusionReason` has their words until the ballot
-                    has ended.
+                    After a ballot's draw, the outcome is `ADMITTED` with the latest `orderId`, or
+                    `WAITING` if the entry has not won yet. Each item then includes its `place`, the
+                    units originally ordered (`won`), and any published winnings that the shop can
+                    no longer supply (`lost`). An excluded entry has `excluded: true`, and an
+                    `exclusionReason` until the ballot ends.
                     """)
     @RolesAllowed("CUSTOMER")
     @ProblemCodes({"404 ENTRY_NOT_FOUND", "404 EVENT_NOT_FOUND"})
@@ -237,16 +236,19 @@ class EntryController {
         }
     }
 
-    /// @param items the wines that the customer asks for, in place of `quantity`
-    /// @param quantity of the offer's first wine; 1 if absent
-    /// @param acceptsFewer if true, the customer takes fewer units when too few are left
+    /// A request to enter a sale.
+    ///
+    /// @param items the requested wines; use instead of `quantity`
+    /// @param quantity the units of the sale's first wine; defaults to 1
+    /// @param acceptsFewer true to accept fewer units if not enough remain
     record NewEntry(
             @Nullable List<@Nullable WantedItem> items,
             @Nullable @Min(1) Integer quantity,
             @Nullable Boolean acceptsFewer) {}
 
-    /// It has no validation annotations, because [SaleEntries] also has to check batched entries.
+    /// A wine requested in a sale entry.
     ///
-    /// @param quantity 0 is the same as leaving the wine out
+    /// @param productId the product ID
+    /// @param quantity the number of units; 0 is equivalent to omitting the wine
     record WantedItem(ProductId productId, Integer quantity) {}
 }

@@ -8,19 +8,22 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A customer's entry to a sale.
+/// A customer's entry in a sale.
 ///
-/// @param number of the admission, from 1
-/// @param receipt signed proof of the admission and its number
-/// @param position on the waitlist or the waiting room
-/// @param ticket of the waiting room, for the next request
-/// @param retryAfter in seconds
-/// @param drawAt the time from which repeating the request returns the result of the lottery
-/// @param lotReceipt signed proof that the customer has a lot in that draw
-/// @param items the wines of the entry, in the offer's order
-/// @param acceptsFewer what the customer has chosen, if the entry is a lot
-/// @param excluded true if staff have excluded the entry from a ballot, and otherwise absent
-/// @param exclusionReason the words of staff; they are deleted when the ballot has ended
+/// @param outcome the entry status. `ADMITTED`: an order was placed. `WAITING`: on the waitlist.
+///   `QUEUED`: in the waiting room. `IN_LOTTERY`: awaiting the draw
+/// @param orderId the order ID, once admitted
+/// @param number the admission sequence number, starting at 1
+/// @param receipt the signed proof of the admission and its number
+/// @param position the position on the waitlist or in the waiting room
+/// @param ticket the waiting room ticket, to send in the `Queue-Ticket` header when retrying
+/// @param retryAfter the delay before retrying, in seconds
+/// @param drawAt the time from which a retry returns the lottery result
+/// @param lotReceipt the signed proof of entry in the draw
+/// @param items the entry's wines, in sale item order
+/// @param acceptsFewer whether the customer accepts fewer units; draw entries only
+/// @param excluded true if staff excluded the entry from a ballot; otherwise absent
+/// @param exclusionReason the reason given by staff; deleted when the ballot ends
 record EntryView(
         Outcome outcome,
         @Nullable OrderId orderId,
@@ -36,15 +39,17 @@ record EntryView(
         @Nullable Boolean excluded,
         @Nullable String exclusionReason) {
 
-    /// One wine of an entry.
+    /// One wine in a sale entry.
     ///
-    /// @param quantity the admitted units, or those that a lot asks for; 0 while the customer only
-    ///   waits
-    /// @param position on the waitlist of this wine
-    /// @param place of the lot in a ballot's draw of this wine, from 1
-    /// @param won the units that the lot has won in a ballot
-    /// @param lost further units that it has won in the published result, and that the shop no
-    ///   longer has; absent for none
+    /// @param productId the product ID
+    /// @param quantity the units admitted, or requested in a draw; 0 if the customer is only on the
+    ///   waitlist
+    /// @param position the position on this wine's waitlist
+    /// @param place the position in the ballot draw for this wine, starting at 1
+    /// @param won the units won in the ballot
+    /// @param lost the additional units won in the published result that the shop can no longer
+    ///   supply; absent if there are none
+    /// @param orderId the ID of the order for this wine, if any
     record EntryItem(
             ProductId productId,
             int quantity,

@@ -78,7 +78,7 @@ public class EntryWarmUp {
         }
     }
 
-    /// @param release has no pool yet
+    /// @param release a release that has no pool yet
     public void run(Sale release) {
         hasRun = true;
         var poolId = release.id().value();

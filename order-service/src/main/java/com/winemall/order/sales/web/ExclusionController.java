@@ -40,15 +40,19 @@ class ExclusionController {
         this.entries = entries;
     }
 
-    /// The body is optional in the API's description, because version 1.0.0 had none.
+    /// The OpenAPI document marks the body as optional for compatibility with version 1.0.0, which
+    /// had none.
+    ///
+    /// @param id the sale ID
+    /// @param customerId the entrant's customer ID
     @Operation(
-            summary = "Exclude an entry from a ballot",
+            summary = "Exclude a ballot entry",
             description =
                     """
-                    The `reason` is mailed to the customer. An exclusion stays if the customer
-                    withdraws and enters again. The answer is `WRONG_STATUS` from `exclusionsUntil`
-                    on. That is halfway between `entriesUntil` and `listClosesAt`, and at least an
-                    hour before `listClosesAt`, so that the customer can object.
+                    Emails `reason` to the customer. The exclusion persists if the customer
+                    withdraws and enters again. Fails with `WRONG_STATUS` from `exclusionsUntil`,
+                    which is halfway between `entriesUntil` and `listClosesAt`, and at least an hour
+                    before `listClosesAt` so that the customer can appeal.
                     """)
     @RolesAllowed("SUPPORT")
     @ProblemCodes({
@@ -73,10 +77,15 @@ class ExclusionController {
                 .ifPresent(why -> actions.refuse(ballot, why));
     }
 
+    /// @param id the sale ID
+    /// @param customerId the entrant's customer ID
     @Operation(
-            summary = "Take the exclusion of an entry back",
+            summary = "Restore an excluded ballot entry",
             description =
-                    "The customer is told. The answer is `WRONG_STATUS` from `listClosesAt` on.")
+                    """
+                    Removes the exclusion and notifies the customer. Fails with `WRONG_STATUS` from
+                    `listClosesAt`.
+                    """)
     @RolesAllowed("SUPPORT")
     @ProblemCodes({
         "403 CONFLICT_OF_INTEREST",
@@ -93,7 +102,9 @@ class ExclusionController {
                 .ifPresent(why -> actions.refuse(ballot, why));
     }
 
-    /// @param reason is mailed to the entry's customer, and is not published
+    /// A request to exclude a ballot entry.
+    ///
+    /// @param reason the reason, which is emailed to the customer and not published
     record NewExclusion(
             @NotBlank
                     @Size(max = 500)

@@ -16,11 +16,14 @@ import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// One wine of an offer in a request.
+/// A wine to offer in a sale.
 ///
-/// @param price absent for the list price
-/// @param perCustomer absent for the offer's
-/// @param tiers one for each tier of the offer; absent for the numbers that those have
+/// @param productId the product ID
+/// @param quantity the number of units (bottles or cases) in the sale
+/// @param price the unit price, in minor units of the shop's currency; defaults to the list price
+/// @param perCustomer the purchase limit per customer, in units; defaults to the sale's limit
+/// @param tiers the wine's limits, one element per sale tier; defaults to the limits of the sale's
+///   tiers
 @Schema(name = "NewEventItem")
 record ItemForm(
         @NotNull UUID productId,
@@ -29,7 +32,7 @@ record ItemForm(
         @Nullable @Min(1) @Max(SalePlan.PER_CUSTOMER_MAX) Integer perCustomer,
         @Nullable @Size(max = NewSale.TIERS_MAX) List<@Valid @NotNull ItemTier> tiers) {
 
-    /// @param offer has the terms that the items share, and their defaults
+    /// @param offer the plan with the items' shared terms and defaults
     SalePlan planIn(SalePlan offer) {
         var own = new ArrayList<>(offer.tiers());
         if (tiers != null) {
@@ -44,7 +47,10 @@ record ItemForm(
         return offer.forWine(new ProductId(productId), quantity, price, limit, own);
     }
 
-    /// The numbers of a [Tier] for one wine.
+    /// One wine's limits in an access tier.
+    ///
+    /// @param quantity the units on sale until the next tier opens
+    /// @param perCustomer the purchase limit per customer, in units
     record ItemTier(
             @Nullable @Min(1) @Max(SalePlan.QUANTITY_MAX) Integer quantity,
             @Nullable @Min(1) @Max(SalePlan.PER_CUSTOMER_MAX) Integer perCustomer) {

@@ -51,12 +51,12 @@ public class KnownSales {
 
     /// Reads an item from the database.
     ///
-    /// @param productId null for the first item
+    /// @param productId the product ID, or null for the first item
     public Sale item(UUID id, @Nullable UUID productId) {
         return itemOf(storedOffer(id), productId);
     }
 
-    /// @param productId null for the first item
+    /// @param productId the product ID, or null for the first item
     public static Sale itemOf(Offer offer, @Nullable UUID productId) {
         if (productId == null) {
             return offer.first();
@@ -68,7 +68,7 @@ public class KnownSales {
                                 "The event does not sell the wine " + productId));
     }
 
-    /// @param productId null for the first item
+    /// @param productId the product ID, or null for the first item
     public static int indexOf(Offer offer, @Nullable UUID productId) {
         return offer.items().indexOf(itemOf(offer, productId));
     }
@@ -83,7 +83,7 @@ public class KnownSales {
 
     /// Checks that the rest of an allocation can go where the merchant wants it to.
     ///
-    /// @param path of the leftover in the request's body
+    /// @param path the leftover's field path in the request body
     /// @return the leftover with the item of the release that sells this wine
     public Leftover requireValid(Leftover leftover, SalePlan plan, String path) {
         var targetRelease = leftover.releaseId();

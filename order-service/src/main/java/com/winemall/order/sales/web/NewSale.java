@@ -27,7 +27,32 @@ import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// The body of `POST /api/events`.
+/// A request to create a release, allocation or ballot.
+///
+/// @param name the sale name
+/// @param productId the product ID, for a single-wine sale
+/// @param quantity the number of units (bottles or cases) in the sale
+/// @param price the unit price, in minor units of the shop's currency; defaults to the list price
+/// @param items the wines on offer; use instead of `productId`, `quantity` and `price`
+/// @param minimumBottles the minimum order size in bottles, if any
+/// @param startsAt when the sale is scheduled to start
+/// @param endsAt when the sale ends
+/// @param perCustomer the purchase limit per customer, in units; defaults to 1
+/// @param waitingLine whether customers can join a waitlist once the release sells out; defaults to
+///   false
+/// @param arrivalsPerSecond the waiting room's admission rate, in customers per second; defaults to
+///   2,000
+/// @param tiers the access tiers, in opening order. Without tiers, the sale opens to all customers
+///   at once
+/// @param paymentWindow the payment window for waitlist and allocation request orders, as an ISO
+///   8601 duration; defaults to the shop's setting
+/// @param safeguards the protection against bots and duplicate accounts
+/// @param kind the sale type; defaults to a release
+/// @param ballot the schedule and rules; ballots only
+/// @param leftover the destination of the allocation's unclaimed units
+/// @param message the message included in offers; allocations only
+/// @param waysToPay the accepted payment methods; defaults to the shop's methods
+/// @param story the sale's promotional text and image
 @Schema(name = "NewEvent")
 @WineOrItems
 record NewSale(

@@ -143,7 +143,7 @@ class PublishedBallots {
         return new ProblemException(SaleProblem.WRONG_STATUS, detail);
     }
 
-    /// @param number from 0
+    /// @param number the 0-based index of the chunk to read
     private byte[] read(SaleId offer, BallotFile.Kind file, Edition edition, int number) {
         int before = number * edition.partsPerRead();
         int last = Math.min(before + edition.partsPerRead(), edition.partsMax());

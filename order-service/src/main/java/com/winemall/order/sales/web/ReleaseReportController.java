@@ -76,14 +76,15 @@ class ReleaseReportController {
         this.history = history;
     }
 
+    /// @param id the sale ID
     @Operation(
-            summary = "Get the statistics of a release",
+            summary = "Retrieve release statistics",
             description =
                     """
-                    The answer counts the `requests`, `admitted`, `soldOut`, `duplicates`,
-                    `ineligible`, `waiting`, `queued`, `paid`, `timedOut` and `cancelled` of the
-                    whole release. Each item of `series` covers one second, and leaves out the
-                    counts that are 0. Once the sale has ended, `series` has only the last 90 days.
+                    Returns the totals for `requests`, `admitted`, `soldOut`, `duplicates`,
+                    `ineligible`, `waiting`, `queued`, `paid`, `timedOut` and `cancelled`. Each
+                    `series` element covers one second and omits zero counts. After the sale ends,
+                    `series` retains only the last 90 days.
                     """)
     @PermitAll
     @ProblemCodes("404 EVENT_NOT_FOUND")
@@ -93,12 +94,14 @@ class ReleaseReportController {
         return StatisticsView.of(statistics.of(id));
     }
 
+    /// @param id the sale ID
+    /// @param productId the product ID of a wine in the sale; defaults to the first wine
     @Operation(
-            summary = "Compare a release in Redis and in the database",
+            summary = "Audit a release's stock",
             description =
                     """
-                    The answer has the same counts from both, and their `drift`. With several wines,
-                    the call is about the one in `productId`, or else about the first.
+                    Returns one wine's unit counts from Redis and from the database, and the `drift`
+                    between them.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes({"404 EVENT_NOT_FOUND", "409 WRONG_STATUS"})
@@ -113,14 +116,14 @@ class ReleaseReportController {
                                 SaleProblem.WRONG_STATUS, "The event has no units yet"));
     }
 
-    /// All admissions in order. Each line has the hash of the one before, so a change is noticed.
+    /// @param id the sale ID
     @Operation(
-            summary = "Download the admission log of a release",
+            summary = "Download the admission log",
             description =
                     """
-                    The answer is `WRONG_STATUS` until a release is closed, or until the result of a
-                    ballot is published. `docs/admission-log.md` describes the file. That of a
-                    ballot has an `ETag`.
+                    Returns all admissions in order, as a tamper-evident hash chain. Fails with
+                    `WRONG_STATUS` until the release is closed or the ballot's result is published.
+                    Ballot responses include an `ETag`. See `docs/admission-log.md` for the format.
                     """)
     @PermitAll
     @ProblemCodes({"404 EVENT_NOT_FOUND", "409 WRONG_STATUS"})
@@ -136,14 +139,15 @@ class ReleaseReportController {
                 out -> admissions.write(id, out));
     }
 
-    /// All lots in the order of their draws, linked like the admissions.
+    /// @param id the sale ID
     @Operation(
-            summary = "Download the log of the lots of a release",
+            summary = "Download the draw entry log",
             description =
                     """
-                    The answer is `WRONG_STATUS` until a release is closed, or until the list of a
-                    ballot is published. `docs/admission-log.md` describes the file. That of a
-                    ballot has an `ETag`.
+                    Returns all lots (draw entries) in draw order, as a hash chain. Fails with
+                    `WRONG_STATUS` until the release is closed or the ballot's entry list is
+                    published. Ballot responses include an `ETag`. See `docs/admission-log.md` for
+                    the format.
                     """)
     @PermitAll
     @ProblemCodes({"404 EVENT_NOT_FOUND", "409 WRONG_STATUS"})
@@ -159,14 +163,15 @@ class ReleaseReportController {
                 out -> admissions.writeLots(id, out));
     }
 
-    /// The file grows for as long as the orders of the ballot change.
+    /// @param id the sale ID
     @Operation(
-            summary = "Download what became of each bottle of a ballot",
+            summary = "Download a ballot's outcome log",
             description =
                     """
-                    The answer is `WRONG_STATUS` until the result is published, and if version 1.0.0
-                    has closed the list. Another kind of event is not found. `docs/admission-log.md`
-                    describes the file. That of a ballot has an `ETag`.
+                    Accounts for every bottle in the ballot. The log grows as orders change, and the
+                    response includes an `ETag`. Fails with `WRONG_STATUS` until the result is
+                    published, or if version 1.0.0 closed the entry list. Returns 404 for other sale
+                    types. See `docs/admission-log.md` for the format.
                     """)
     @PermitAll
     @ProblemCodes({"404 EVENT_NOT_FOUND", "409 WRONG_STATUS"})
@@ -188,12 +193,13 @@ class ReleaseReportController {
         }
     }
 
+    /// @param id the sale ID
     @Operation(
-            summary = "Get the signed receipt of the customer's lot",
+            summary = "Retrieve your draw receipt",
             description =
                     """
-                    This is the receipt of the customer's last lot, also after the draw.
-                    `docs/admission-log.md` describes it.
+                    Returns the signed receipt for the caller's latest draw entry, even after the
+                    draw. See `docs/admission-log.md` for the format.
                     """)
     @RolesAllowed("CUSTOMER")
     @ProblemCodes({"404 ENTRY_NOT_FOUND", "404 EVENT_NOT_FOUND"})
@@ -209,25 +215,28 @@ class ReleaseReportController {
                                 SaleProblem.ENTRY_NOT_FOUND, "You had no lot in this event"));
     }
 
-    /// @param receipt a compact JWS
+    /// A signed proof of entry in a draw.
+    ///
+    /// @param receipt the receipt, as a compact JWS
     record LotReceipt(String receipt) {}
 
-    /// The public keys of admission receipts, as a JWK set.
     @Operation(
-            summary = "Get the public keys of the receipts of entries",
-            description = "The answer is a JWK set.")
+            summary = "List receipt verification keys",
+            description = "Returns the public keys for entry receipts as a JWK set.")
     @PermitAll
     @GetMapping("/receipt-keys")
     Map<String, Object> receiptKeys() {
         return receipts.publicKeys();
     }
 
+    /// @param id the sale ID
+    /// @param outcome the entry outcome to filter by
     @Operation(
-            summary = "List what the customers of a release were told",
+            summary = "List a release's entries",
             description =
                     """
-                    The newest answer comes first, and a repeated refusal is listed once. The
-                    entries are kept for 30 days after the event.
+                    Returns entry outcomes, newest first. Repeated rejections are listed once.
+                    Entries are retained for 30 days after the sale.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes("404 EVENT_NOT_FOUND")
@@ -243,12 +252,14 @@ class ReleaseReportController {
                 () -> history.count(release, outcome));
     }
 
+    /// @param id the sale ID
+    /// @param productId the product ID of a wine in the sale; defaults to the first wine
     @Operation(
-            summary = "List the customers whose bottles are set aside and not paid for",
+            summary = "List a release's unpaid reservations",
             description =
                     """
-                    They are ordered by `number`. With several wines, the call is about the one in
-                    `productId`, or else about the first.
+                    Returns the customers with reserved, unpaid units of one wine, sorted by
+                    admission `number`.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes("404 EVENT_NOT_FOUND")
@@ -263,7 +274,18 @@ class ReleaseReportController {
                 history.holders(release, paging), paging, () -> history.countHolders(release));
     }
 
-    /// @param drift difference between Redis and the database in units; 0 unless something is wrong
+    /// A comparison of a release's stock in Redis and in the database. Top-level counts come from
+    /// the database.
+    ///
+    /// @param quantity the number of units (bottles or cases) in the sale
+    /// @param free the units available
+    /// @param held the units reserved for unpaid orders
+    /// @param sold the units sold
+    /// @param withdrawn the units withdrawn from the release
+    /// @param drift the difference between Redis and the database, in units; 0 when they are
+    ///   consistent
+    /// @param redis the counts in Redis
+    /// @param database the counts in the database, which is the source of truth
     record AuditView(
             long quantity,
             long free,

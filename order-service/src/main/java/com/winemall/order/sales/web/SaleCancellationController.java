@@ -46,22 +46,23 @@ class SaleCancellationController {
         this.views = views;
     }
 
-    /// Responds as soon as the sale is closed. Its orders are cancelled afterwards.
+    /// @param id the sale ID
+    /// @param productId the product ID, to cancel only one wine
     @Operation(
-            summary = "Cancel a sale event, and refund its orders",
+            summary = "Cancel a sale",
             description =
                     """
-                    The call works in any status, and can be repeated. The event is closed, and its
-                    orders are cancelled and refunded. Orders that were already shipped or collected
-                    are not cancelled, and are listed in `sent`. All customers who were admitted,
-                    are on the waitlist, or have a lot or an offer get one mail with the `message`,
-                    which the event shows as `calledOff`. An allocation grants no requests, and all
-                    its units go on sale, whatever its `leftover` was.
+                    Closes the sale, then cancels and refunds its orders asynchronously. The request
+                    is idempotent and allowed in any status. Shipped and collected orders are not
+                    cancelled, and are listed in `sent`. Each customer with an admission, waitlist
+                    place, draw entry or offer gets one email with `message`, which the sale exposes
+                    as `calledOff`. A cancelled allocation grants no requests, and all its units go
+                    on general sale regardless of `leftover`.
 
-                    With `productId`, only that wine is cancelled. Its lines leave the orders and
-                    are refunded, and its customers get a mail. The other lines stay, unless an
-                    unpaid rest would cost too little to be paid. `cancelled` counts the orders that
-                    have lost the wine. A release ends when its last open wine is cancelled.
+                    With `productId`, only that wine is cancelled: its lines are removed and
+                    refunded, and its customers are emailed. Other lines remain, unless an unpaid
+                    order's total would be too small to charge. `cancelled` then counts the orders
+                    that lost the wine. A release ends when its last open wine is cancelled.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes({"403 CONFLICT_OF_INTEREST", "404 EVENT_NOT_FOUND", "409 WRONG_STATUS"})
@@ -82,11 +83,13 @@ class SaleCancellationController {
         return progress(id, productId);
     }
 
+    /// @param id the sale ID
+    /// @param productId the product ID, for the cancellation of one wine
     @Operation(
-            summary = "Get the progress of cancelling a sale event",
+            summary = "Retrieve a sale cancellation",
             description =
                     """
-                    The answer is that of the `POST`, or `EVENT_NOT_FOUND` if the event was not
+                    Returns the cancellation's progress, or `EVENT_NOT_FOUND` if the sale was not
                     cancelled.
                     """)
     @RolesAllowed("ADMIN")
@@ -117,7 +120,9 @@ class SaleCancellationController {
                 orders.sent());
     }
 
-    /// @param message the merchant's words to the customers
+    /// A request to cancel a sale.
+    ///
+    /// @param message the cancellation message sent to customers
     @Schema(name = "NewCallOff")
     record NewSaleCancellation(
             @NotBlank
@@ -128,9 +133,15 @@ class SaleCancellationController {
                     String message)
             implements StrictBody {}
 
-    /// @param told the number of customers who have been told
-    /// @param open orders that are still to be cancelled
-    /// @param sent orders that were shipped or collected, and are not cancelled
+    /// The progress of a sale cancellation.
+    ///
+    /// @param message the cancellation message sent to customers
+    /// @param requestedAt when the cancellation was requested
+    /// @param finished whether the cancellation is complete
+    /// @param told the number of customers notified
+    /// @param open the number of orders still to cancel
+    /// @param cancelled the number of orders cancelled, or from which the wine was removed
+    /// @param sent the IDs of orders that were already shipped or collected, and are not cancelled
     @Schema(name = "CallOffView")
     record SaleCancellationView(
             String message,

@@ -97,54 +97,52 @@ class SaleController {
         this.clock = clock;
     }
 
-    /// Waits a moment for product-service, so that the units are usually set aside when the
-    /// response is sent.
+    /// Waits briefly for product-service, so that stock is usually reserved before the response is
+    /// sent.
     @Operation(
-            summary = "Plan a release, an allocation or a ballot",
+            summary = "Create a sale",
             description =
                     """
-                    The event's units are set aside, and any that are `missing` are set aside as
-                    they come in. By default `perCustomer` is 1, `price` is the list price, and
-                    `waitingLine`, which gives the event a waitlist, is false.
+                    Schedules a release (flash sale), allocation or ballot, and reserves its stock.
+                    Any `missing` units are reserved as they arrive.
 
-                    - `tiers` open one after the other. A tier is for a grade or for a group, and
-                      the last tier is for all customers. A tier whose group does not exist has no
-                      customers. A tier can sell `quantity` units until the next one opens.
-                    - `paymentWindow` is the time to pay for units from the waitlist or from an
-                      allocation request. It is an ISO 8601 duration of up to `P30D`, and the shop's
-                      default is `PT24H`. A window of an hour or more that would end between 22:00
-                      and 9:00 ends at 9:00 instead.
-                    - `story` is the body of `PUT /api/events/{id}/story`.
-                    - `waysToPay` narrows the shop's payment methods, unless that would leave a
-                      customer none.
-                    - `safeguards` work against scripts. `lotteryWindow` is from `PT1S`, the
-                      default, to `PT10M`. `confirmedBefore` admits accounts whose address was
-                      confirmed or imported before that time, and `boughtBefore: true` admits
-                      customers who paid for an order before the event was planned, unless all of
-                      that money has gone back. If both are set, a customer has to meet only one of
-                      them. With `reviewed: true`, related orders get the hold `REVIEW`.
+                    - `tiers` open in sequence. Each targets a grade or group, and the last is open
+                      to all customers. A tier whose group does not exist admits no one. A tier can
+                      sell `quantity` units before the next opens.
+                    - `paymentWindow` applies to waitlist and allocation request orders. It is an
+                      ISO 8601 duration of up to `P30D`; the shop default is `PT24H`. A window of an
+                      hour or more that would end between 22:00 and 9:00 ends at 9:00.
+                    - `story` has the same format as in `PUT /api/events/{id}/story`.
+                    - `waysToPay` restricts the shop's payment methods, unless that would leave a
+                      customer with none.
+                    - `safeguards` protect against bots. `lotteryWindow` ranges from `PT1S` (the
+                      default) to `PT10M`. `confirmedBefore` admits accounts whose email address was
+                      confirmed or imported before that time. `boughtBefore: true` admits customers
+                      who paid for an order before the sale was created, unless that money was
+                      returned in full. If both are set, either is sufficient. `reviewed: true` puts
+                      related orders on a `REVIEW` hold.
 
-                    **Several wines.** An event of any kind takes 1 to 12 `items` in place of
-                    `productId`, `quantity` and `price`. They share its name, times, tiers,
-                    safeguards and payment methods. An item's `tiers` has one element for each tier
-                    of the event, and absent limits are those of the event. `minimumBottles`, up to
-                    999, is the least that a customer has to order. A wine that lacks units does not
-                    hold up the others, and joins when it has them.
+                    **Multiple wines.** Any sale accepts 1 to 12 `items` instead of `productId`,
+                    `quantity` and `price`. They share its name, schedule, tiers, safeguards and
+                    payment methods. An item's `tiers` has one element per sale tier, and omitted
+                    limits default to the sale's. `minimumBottles` (up to 999) is the minimum order
+                    size. A wine with insufficient stock does not block the others, and joins when
+                    its stock arrives.
 
-                    **A ballot** has `ballot`, and no tiers, waitlist, waiting room, pause or
-                    allocation requests. `startsAt` < `entriesUntil` ≤ `listClosesAt` < `drawAt` <
-                    `endsAt`, and entries last eight weeks at most. By default the list closes at
-                    `entriesUntil`, a person can win all wines, and the beacon is used if the shop
-                    has one. A beacon proves something only to entrants who see the list before
-                    `drawAt`, so leave at least an hour after `listClosesAt`. `usesBeacon` gets 400
-                    if the server cannot verify a known round of the beacon.
+                    **Ballots** require `ballot`, and do not support tiers, waitlists, waiting
+                    rooms, pausing or allocation requests. The schedule must satisfy `startsAt` <
+                    `entriesUntil` ≤ `listClosesAt` < `drawAt` < `endsAt`, with entries open for at
+                    most eight weeks. By default, the list closes at `entriesUntil`, a customer can
+                    win every wine, and the randomness beacon is used if configured. The beacon
+                    proves fairness only to entrants who see the list before `drawAt`, so allow at
+                    least an hour after `listClosesAt`. `usesBeacon` fails with 400 if the server
+                    cannot verify a known beacon round.
 
-                    **An allocation** has `kind: "ALLOCATION"`, and is for the customers on its
-                    list, who can order their shares until `endsAt`. No offer is sent until it has
-                    all units of a wine. Each customer gets one offer and one reminder, and the
-                    offers are sent again when a further wine has its bottles. They contain the
-                    `message` of up to 2,000 characters. `leftover.to` is `SALE` (the default),
-                    `RELEASE` or `STAFF`.
+                    **Allocations** (`kind: "ALLOCATION"`) let listed customers order their shares
+                    until `endsAt`. Offers are sent once a wine's stock is fully reserved, and again
+                    for each further wine. Each customer gets one offer and one reminder. Offers
+                    include `message` (up to 2,000 characters). `leftover.to` is `SALE` (the
+                    default), `RELEASE` or `STAFF`.
                     """)
     @RolesAllowed("ADMIN")
     @PostMapping
@@ -192,13 +190,13 @@ class SaleController {
         return ResponseEntity.created(URI.create(LOCATION + sale.id())).body(views.of(sale));
     }
 
+    /// @param current whether to list only scheduled and open sales
     @Operation(
-            summary = "List the releases",
+            summary = "List sales",
             description =
                     """
-                    The release or ballot that was planned last comes first. With `current=true`,
-                    the list has only those that are planned or open. Allocations are not listed.
-                    `GET /api/events/{id}` explains the fields.
+                    Returns releases and ballots, most recently created first. Allocations are not
+                    included. See `GET /api/events/{id}` for details of the fields.
                     """)
     @PermitAll
     @GetMapping
@@ -216,27 +214,24 @@ class SaleController {
         return PageOf.of(content, paging, () -> sales.count(SaleKind.RELEASE, current));
     }
 
+    /// @param id the sale ID
     @Operation(
-            summary = "Get a sale event",
+            summary = "Retrieve a sale",
             description =
                     """
-                    `price` is null until it is known. `unpaid` counts the units of an open event
-                    that become available again unless they are paid for, and `now` is the server's
-                    time. `lotteryHash` is the hash of the secret of the lottery before the start.
+                    `price` is null until it is known. A `SCHEDULED` sale with the `reason`
+                    `NOT_ENOUGH_STOCK` has only `available` units, and does not open until the
+                    `missing` units arrive. A `PAUSED` sale's `reason` is `OPERATOR` or `DRIFT`.
 
-                    A `SCHEDULED` event has the `reason` `NOT_ENOUGH_STOCK` if it has only
-                    `available` units, and it does not open until the `missing` ones have come in.
-                    The `reason` of a `PAUSED` event is `OPERATOR` or `DRIFT`.
-
-                    `items` has each wine. The same fields on top are those of the first wine, with
-                    two exceptions: `status` is the first of `PAUSED`, `OPEN`, `SOLD_OUT`,
-                    `SCHEDULED` and `CLOSED` that an item has, and `calledOff` is present only if
+                    `items` lists each wine. The matching top-level fields describe the first wine,
+                    with two exceptions: `status` is the first of `PAUSED`, `OPEN`, `SOLD_OUT`,
+                    `SCHEDULED` and `CLOSED` that any item has, and `calledOff` is present only if
                     all wines were cancelled.
 
-                    A ballot has `ballot`, whose large counts can be 5 s old, and whose
-                    `listReceipt` is the signed `listHash`. Its `status` is `OPEN` from `startsAt`
-                    to `endsAt`; until then, bottles that come back go to the next lots. `endsAt`
-                    moves if the draw has not happened by then, and by closed days after the draw.
+                    Ballots include `ballot`, in which large counts can be 5 s stale. A ballot is
+                    `OPEN` from `startsAt` to `endsAt`, and until then released bottles go to the
+                    next entries in the draw. `endsAt` is extended if the draw has not happened by
+                    then, and by any shop closure after the draw.
                     """)
     @PermitAll
     @ProblemCodes("404 EVENT_NOT_FOUND")
@@ -245,39 +240,41 @@ class SaleController {
         return views.of(known.offer(id));
     }
 
+    /// @param id the sale ID
+    /// @param productId the product ID of a wine in the sale; defaults to the first wine
     @Operation(
-            summary = "Change a sale event",
+            summary = "Update a sale",
             description =
                     """
-                    Every field can change until 5 s before the start, or before the lottery opens
-                    if the event has a lottery window that is longer than the default. After that
-                    only `endsAt`, `paymentWindow` and `waysToPay` can change, and `quantity` can
-                    grow or fall. Added units go to the waitlist first, and removed ones go back to
-                    the stock. `null` empties `price`, `paymentWindow`, `arrivalsPerSecond`,
-                    `tiers`, `safeguards` and `waysToPay`. `ballot` is replaced as a whole.
+                    All fields can be updated until 5 s before the start, or before the lottery
+                    opens if its window is longer than the default. After that, only `endsAt`,
+                    `paymentWindow`, `waysToPay` and `quantity` can change. Added units go to the
+                    waitlist first, and removed units return to stock. Send `null` to clear `price`,
+                    `paymentWindow`, `arrivalsPerSecond`, `tiers`, `safeguards` or `waysToPay`.
+                    `ballot` is replaced as a whole.
 
-                    - `WRONG_STATUS` has `eventStatus`.
-                    - `NOT_ENOUGH_STOCK` has the largest possible quantity as `available`. Raising
-                      `quantity` can also get 503 after 2 s; repeat the request then.
-                    - `UNITS_PROMISED` has the lowest possible quantity as `promised`.
-                    - `TERMS_PROMISED` names the field as `term`. From the first entry to a ballot
-                      on, and while customers of a release wait for its draw or on its waitlist, a
-                      change must not shorten `paymentWindow`, bring `endsAt` forward, take a
-                      payment method from any customer, or lower `quantity`.
+                    - `WRONG_STATUS`: includes `eventStatus`.
+                    - `NOT_ENOUGH_STOCK`: `available` is the maximum quantity. Increasing `quantity`
+                      can also time out with 503 after 2 s; retry the request.
+                    - `UNITS_PROMISED`: `promised` is the minimum quantity.
+                    - `TERMS_PROMISED`: `term` identifies the field. Once a ballot has an entry, or
+                      while customers await a release's draw or are on its waitlist, an update
+                      cannot shorten `paymentWindow`, bring `endsAt` forward, remove a payment
+                      method from any customer, or reduce `quantity`.
 
-                    **Several wines.** The quantity, the price and the limits are those of the wine
-                    in `productId`, or else of the first one. `items` replaces all wines, which can
-                    be added, removed or reordered until the first of them has its allotment. One of
-                    several wines that is to get the rest of an allocation cannot leave or become
-                    the first (`EVENT_IS_HEIR`). An allocation's list has to be empty before another
-                    of its wines becomes the first. A change that one wine refuses changes none. But
-                    if several open wines ask for more units, those that get them keep them, even if
-                    the answer is `NOT_ENOUGH_STOCK`.
+                    **Multiple wines.** Quantity, price and limits apply to `productId`, or to the
+                    first wine by default. `items` replaces all wines, which can be added, removed
+                    or reordered until one of them has its stock allotted. A wine that is to receive
+                    an allocation's leftovers cannot be removed or moved to first place
+                    (`EVENT_IS_HEIR`). An allocation's list must be empty before another wine
+                    becomes the first. If the update is rejected for one wine, none changes, with
+                    one exception: when several open wines request more units, successful increases
+                    are kept despite `NOT_ENOUGH_STOCK`.
 
-                    **An allocation** cannot change its wine and price once it has its units, and
-                    `quantity` cannot fall below the sum of the shares and the units that staff have
-                    given by hand. Once it is open, `endsAt` can only be moved later. After
-                    `NOT_ENOUGH_STOCK`, its other fields have still been changed.
+                    **Allocations** cannot change wine or price once their stock is reserved, and
+                    `quantity` must cover all shares and manual grants. After opening, `endsAt` can
+                    only move later. Other fields are still updated when the request fails with
+                    `NOT_ENOUGH_STOCK`.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes({
@@ -311,16 +308,17 @@ class SaleController {
                         caller.name()));
     }
 
+    /// @param id the sale ID
+    /// @param productId the product ID of a wine in the sale; defaults to the first wine
     @Operation(
-            summary = "Write off broken bottles of a sale event",
+            summary = "Write off a sale's stock",
             description =
                     """
-                    The event has that many units fewer. They leave the stock a moment later, and
-                    are not for sale in between. `UNITS_PROMISED` has `promised`. The answer is
-                    `WRONG_STATUS` while the event is only planned or is getting more units, and
-                    after its end. An allocation allows write-offs until its leftover units have
-                    been passed on. With several wines, the call is about the one in `productId`, or
-                    else about the first.
+                    Removes broken or lost units from the sale. They are deducted from stock shortly
+                    afterwards, and cannot be sold in between. `UNITS_PROMISED` includes `promised`.
+                    Fails with `WRONG_STATUS` if the sale is only scheduled, is acquiring more units
+                    or has ended. Allocations allow write-offs until their leftover units are
+                    transferred.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes({
@@ -354,20 +352,19 @@ class SaleController {
                                                 body.reason()))));
     }
 
+    /// @param id the sale ID
     @Operation(
-            summary = "Delete a sale event that no customer took part in",
+            summary = "Delete a sale",
             description =
                     """
-                    The event is closed, can no longer be listed or found, and returns its units to
-                    the stock. The open offers of an allocation are withdrawn by mail.
+                    Closes and hides a sale that has had no participants, and returns its units to
+                    stock. An allocation's open offers are withdrawn by email.
 
-                    - `EVENT_HAS_CUSTOMERS` means that a customer was ever admitted or on the
-                      waitlist, or that an allocation ever had an order.
-                    - `EVENT_IS_HEIR` means that the event is the target release of an allocation's
-                      `leftover`.
-                    - `EVENT_STILL_OPEN` is the answer from the moment at which the event has its
-                      units, which is at the earliest 5 s before its start, until shortly after it
-                      was closed.
+                    - `EVENT_HAS_CUSTOMERS`: the sale has had an admission, a waitlist entry or an
+                      allocation order.
+                    - `EVENT_IS_HEIR`: the sale is the target of an allocation's `leftover`.
+                    - `EVENT_STILL_OPEN`: applies from when the sale's units are allotted (at the
+                      earliest 5 s before its start) until shortly after it closes.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes({
@@ -383,17 +380,18 @@ class SaleController {
         views.done(id, running.delete(new SaleId(id), caller.name()));
     }
 
-    /// Waits a few seconds for product-service's answer.
+    /// @param id the sale ID
     @Operation(
-            summary = "Open a sale event now",
+            summary = "Open a sale",
             description =
                     """
-                    The call also succeeds if the event is already open. An allocation sends its
-                    offers. `NOT_ENOUGH_STOCK` has `available`, and is the answer only if no wine
-                    could open. `WRONG_STATUS` has `eventStatus`, and is also the answer while a
-                    lottery with a longer window than the default is open. The answer is 503 if
-                    product-service has not answered within 8 s; the event then opens when its
-                    answer arrives.
+                    Opens the sale immediately; an allocation sends its offers. The request is
+                    idempotent. Returns 503 if product-service does not respond within 8 s; the sale
+                    then opens when it does.
+
+                    - `NOT_ENOUGH_STOCK` (with `available`): none of the wines could open.
+                    - `WRONG_STATUS` (with `eventStatus`): also returned while a lottery with an
+                      extended window is open.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes({
@@ -407,17 +405,18 @@ class SaleController {
         return view(id, running.open(new SaleId(id)));
     }
 
+    /// @param id the sale ID
     @Operation(
-            summary = "Close a sale event",
+            summary = "Close a sale",
             description =
                     """
-                    The call also succeeds if nothing changes. For an allocation, it ends the time
-                    in which customers can order their shares.
+                    Closes the sale, or ends an allocation's ordering period. The request is
+                    idempotent.
 
-                    The answer is `TERMS_PROMISED` while lots wait: those of a release with a longer
-                    `lotteryWindow` than the default, or those of a drawn ballot that wait for units
-                    that may come back. Before its draw, a ballot with entrants gets `WRONG_STATUS`.
-                    Cancel such an event instead, which tells its entrants.
+                    Fails with `TERMS_PROMISED` while draw entries are waiting, either in a release
+                    with an extended `lotteryWindow` or for released units in a drawn ballot. Before
+                    its draw, a ballot with entrants fails with `WRONG_STATUS`. Cancel such a sale
+                    instead, which notifies its entrants.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes({
@@ -431,12 +430,10 @@ class SaleController {
         return view(id, running.close(new SaleId(id)));
     }
 
+    /// @param id the sale ID
     @Operation(
             summary = "Pause a release",
-            description =
-                    """
-                    Only an open release can be paused. The call also succeeds if nothing changes.
-                    """)
+            description = "Suspends admissions to an open release. The request is idempotent.")
     @RolesAllowed("ADMIN")
     @ProblemCodes({"403 CONFLICT_OF_INTEREST", "404 EVENT_NOT_FOUND", "409 WRONG_STATUS"})
     @PostMapping("/{id}/pause")
@@ -444,11 +441,13 @@ class SaleController {
         return view(id, running.pause(new SaleId(id)));
     }
 
+    /// @param id the sale ID
     @Operation(
             summary = "Resume a release",
             description =
                     """
-                    Only an open release can be resumed. The call also succeeds if nothing changes.
+                    Resumes admissions to an open release that was paused. The request is
+                    idempotent.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes({"403 CONFLICT_OF_INTEREST", "404 EVENT_NOT_FOUND", "409 WRONG_STATUS"})
@@ -462,8 +461,10 @@ class SaleController {
         return views.of(known.storedOffer(id));
     }
 
-    /// @param quantity the units that the sale loses
-    /// @param reason for the ledger of the stock
+    /// A request to write off a sale's stock.
+    ///
+    /// @param quantity the number of units to write off
+    /// @param reason the reason recorded in the stock ledger
     record NewWriteOff(
             @NotNull @Min(1) @Max(SalePlan.QUANTITY_MAX) Integer quantity,
             @NotBlank @Size(max = 500) String reason)

@@ -25,17 +25,28 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// The body of `PATCH /api/events/{id}`.
+/// A partial update of a sale. Omitted fields are unchanged.
 ///
-/// @param price empty for the list price
-/// @param items replace all wines of the offer
-/// @param arrivalsPerSecond empty for the default
-/// @param tiers empty to open to all at once
-/// @param paymentWindow empty for the shop's default
-/// @param safeguards replace all earlier ones; empty for none
-/// @param ballot replaces all terms of a ballot
-/// @param message in the offers that an allocation sends from now on; empty for none
-/// @param waysToPay empty for the shop's methods
+/// @param name the sale name
+/// @param productId the product ID
+/// @param quantity the number of units (bottles or cases) in the sale
+/// @param price the unit price, in minor units of the shop's currency; null resets it to the list
+///   price
+/// @param items the wines on offer, replacing all existing items
+/// @param minimumBottles the minimum order size, in bottles; null removes the minimum
+/// @param startsAt when the sale is scheduled to start
+/// @param endsAt when the sale ends
+/// @param perCustomer the purchase limit per customer, in units
+/// @param waitingLine whether customers can join a waitlist once the release sells out
+/// @param arrivalsPerSecond the waiting room's admission rate, in customers per second; null resets
+///   it to the default
+/// @param tiers the access tiers; null opens the sale to all customers at once
+/// @param paymentWindow the payment window for waitlist and allocation request orders, as an ISO
+///   8601 duration; null resets it to the shop's default
+/// @param safeguards the bot protection settings, replaced as a whole; null removes them
+/// @param ballot the ballot's schedule and rules, replaced as a whole
+/// @param message the message in an allocation's future offers; null removes it
+/// @param waysToPay the accepted payment methods; null resets them to the shop's methods
 @SuppressWarnings("NullableOptional") // null: unchanged
 @Schema(name = "EventChange")
 record SalePatch(
@@ -65,7 +76,8 @@ record SalePatch(
 
     /// Returns the plan of each item that the offer is to have.
     ///
-    /// @param wine whose quantity, price and limits change; null for the first
+    /// @param wine the ID of the product whose quantity, price and limits change, or null for the
+    ///   first item
     List<SalePlan> applyTo(Offer offer, @Nullable UUID wine, Beacon beacon) {
         var target = KnownSales.itemOf(offer, wine);
         var changed = applyTo(target.plan(), beacon);

@@ -21,21 +21,25 @@ import java.util.List;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// A sale as the HTTP API shows it.
+/// A sale. Top-level wine fields describe the first item.
 ///
-/// @param kind absent for a release
-/// @param plan its price is null until it is known
-/// @param remaining units that a new customer can have, without those kept for later tiers
-/// @param waiting customers on the waitlist
-/// @param unpaid units that become available again unless they are paid for; absent unless it is
-///   open
-/// @param reason why it is paused or has not opened
-/// @param available the units that product-service has for the sale; present only if they are too
-///   few
-/// @param missing units that it needs to open
-/// @param calledOff the merchant's message, if the sale was cancelled
-/// @param lotteryHash of the secret that orders the entries before an opening
-/// @param now the server's time, for countdowns on clients whose clock is wrong
+/// @param id the sale ID
+/// @param kind the sale type; absent for a release
+/// @param plan the sale's configuration
+/// @param status the sale status
+/// @param reason why the sale has not opened (`NOT_ENOUGH_STOCK`) or is paused (`OPERATOR` or
+///   `DRIFT`)
+/// @param available the units in stock for the sale; present only if stock is insufficient
+/// @param missing the additional units needed before the sale can open
+/// @param calledOff the merchant's cancellation message; present only after cancellation
+/// @param remaining the units available to a new customer, excluding those reserved for later tiers
+/// @param waiting the number of customers on the waitlist
+/// @param unpaid the reserved units that are released unless paid for; present only while the sale
+///   is open
+/// @param lotteryHash the hash of the secret that orders lottery entries before an opening
+/// @param ballot the rules and progress; ballots only
+/// @param now the server time, for countdowns that must not depend on the client's clock
+/// @param items the wines on offer
 @Schema(name = "EventView")
 record SaleView(
         SaleId id,
@@ -54,18 +58,34 @@ record SaleView(
         Instant now,
         @Nullable List<Item> items) {
 
-    /// Returns null if the sale has no safeguards, so that the field is left out.
+    /// The protection against bots and duplicate accounts; absent if there is none.
     @JsonProperty
     @Nullable Safeguards safeguards() {
         return plan.safeguards().equals(Safeguards.NONE) ? null : plan.safeguards();
     }
 
+    /// The minimum order size, in bottles; absent if there is no minimum.
     @JsonProperty
     @Nullable Integer minimumBottles() {
         return plan.minimumBottles() == 0 ? null : plan.minimumBottles();
     }
 
-    /// One wine of the offer. Its fields mean the same as those of [SaleView].
+    /// One wine in a sale.
+    ///
+    /// @param productId the product ID
+    /// @param quantity the number of units (bottles or cases) in the sale
+    /// @param price the unit price, in minor units of the shop's currency, once known
+    /// @param perCustomer the purchase limit per customer, in units
+    /// @param tiers the access tiers, in opening order. Without tiers, the sale opens to all
+    ///   customers at once
+    /// @param remaining the units available to a new customer, excluding those reserved for later
+    ///   tiers
+    /// @param waiting the number of customers on the waitlist
+    /// @param unpaid the reserved units that are released unless paid for; present only while the
+    ///   sale is open
+    /// @param status the sale status of this wine
+    /// @param missing the additional units needed before the sale can open
+    /// @param calledOff the merchant's cancellation message; present only after cancellation
     @Schema(name = "EventItem")
     record Item(
             ProductId productId,
@@ -146,7 +166,8 @@ record SaleView(
                 now);
     }
 
-    /// @param unitsInOrders is called only if the allocation has not ended
+    /// @param unitsInOrders the supplier of the ordered unit count, called only if the allocation
+    ///   has not ended
     static SaleView ofAllocation(
             Sale allocation, IntSupplier unitsInOrders, Duration paymentWindow, Instant now) {
         if (allocation.isOver(now)) {

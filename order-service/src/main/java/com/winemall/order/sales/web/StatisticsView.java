@@ -7,8 +7,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// @param totals by name, including those that are 0
-/// @param series one entry for each second with a count
+/// A release's statistics. Each counter's total is an additional property.
+///
+/// @param totals the totals by counter name, including zeros
+/// @param series the time series, with one element for each second with activity
 record StatisticsView(@JsonAnyGetter Map<String, Long> totals, List<Second> series) {
 
     private static final List<String> NAMES =
@@ -35,6 +37,9 @@ record StatisticsView(@JsonAnyGetter Map<String, Long> totals, List<Second> seri
                         .toList());
     }
 
-    /// @param counts without those that are 0
+    /// A release's activity in one second. Each non-zero counter is an additional property.
+    ///
+    /// @param at the start of the second
+    /// @param counts the non-zero counts by counter name
     record Second(Instant at, @JsonAnyGetter Map<String, Long> counts) {}
 }

@@ -31,16 +31,18 @@ class StoryController {
         this.pictures = pictures;
     }
 
-    /// The gateway shares this answer between visitors, so not even staff get the story of an
-    /// allocation here.
+    /// The gateway serves this response from a shared cache, so it never includes an allocation's
+    /// story, even for staff.
+    ///
+    /// @param id the sale ID
     @Operation(
-            summary = "Get the story of a release or a ballot",
+            summary = "Retrieve a sale's story",
             description =
                     """
-                    The answer has the merchant's `text` and `picture`, if there are any. The
-                    picture is at `/api/shop/pictures/{name}`. An allocation gets `EVENT_NOT_FOUND`,
-                    because its story is only for the customers on its list, who find it in
-                    `GET /api/allocations/me`.
+                    Returns the `text` and `picture` of a release or ballot, if set. The image is
+                    served at `/api/shop/pictures/{name}`. Fails with `EVENT_NOT_FOUND` for an
+                    allocation, whose story is private to listed customers; see `GET
+                    /api/allocations/me`.
                     """)
     @PermitAll
     @ProblemCodes("404 EVENT_NOT_FOUND")
@@ -49,9 +51,10 @@ class StoryController {
         return stories.find(known.release(id).id()).orElse(SaleStory.NONE);
     }
 
+    /// @param id the allocation ID
     @Operation(
-            summary = "Get the story of an allocation",
-            description = "The answer has the merchant's `text` and `picture`, if there are any.")
+            summary = "Retrieve an allocation's story",
+            description = "Returns the story's `text` and `picture`, if set.")
     @RolesAllowed("ADMIN")
     @ProblemCodes("404 EVENT_NOT_FOUND")
     @GetMapping("/api/allocations/{id}/story")
@@ -59,13 +62,13 @@ class StoryController {
         return stories.find(known.allocation(id).id()).orElse(SaleStory.NONE);
     }
 
+    /// @param id the sale ID
     @Operation(
-            summary = "Replace the story of a sale event",
+            summary = "Replace a sale's story",
             description =
                     """
-                    The story of a release, a ballot or an allocation can change at any time. `text`
-                    has up to 2,000 characters in each language, and `picture` is a name from
-                    `POST /api/settings/pictures`. A field that is absent is removed.
+                    Allowed at any time for releases, ballots and allocations. `text` is limited to
+                    2,000 characters per language. Omitted fields are cleared.
                     """)
     @RolesAllowed("ADMIN")
     @NoStaffDecision

@@ -13,22 +13,28 @@ import jakarta.validation.constraints.Size;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// The story of a sale in a request's body.
+/// A sale's story: its promotional text and image.
 ///
-/// @param picture a name from `POST /api/settings/pictures`
+/// @param text the story text
+/// @param picture the image name returned by `POST /api/settings/pictures`
 record StoryForm(@Nullable @Valid StoryText text, @Nullable @Size(max = 80) String picture)
         implements StrictBody {
 
     /// The document of a sale's page has the text in all languages, and a crowd downloads it.
     private static final int LENGTH_MAX = 2_000;
 
-    /// @param path of the story in the request's body
+    /// @param path the story's field path in the request body
     /// @throws ProblemException if the picture was not uploaded
     SaleStory story(ShopPictures pictures, String path) {
         pictures.requireUploaded(path + "picture", picture);
         return new SaleStory(text == null ? null : text.text(), picture);
     }
 
+    /// A sale's story text, by language.
+    ///
+    /// @param ko the Korean text
+    /// @param en the English text
+    /// @param others the text in other languages, by language code
     record StoryText(
             @NotBlank @Size(max = LENGTH_MAX) String ko,
             @NotBlank @Size(max = LENGTH_MAX) String en,

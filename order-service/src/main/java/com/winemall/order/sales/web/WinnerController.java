@@ -26,12 +26,13 @@ class WinnerController {
         this.ballots = ballots;
     }
 
+    /// @param id the sale ID
     @Operation(
-            summary = "List the winners of a ballot",
+            summary = "List a ballot's winners",
             description =
                     """
-                    These are the lots that have got an order, in the draw or later, wine by wine in
-                    the order of their places.
+                    Returns the entries that received an order in or after the draw, sorted by wine
+                    and draw position.
                     """)
     @RolesAllowed("ADMIN")
     @ProblemCodes("404 EVENT_NOT_FOUND")

@@ -17,14 +17,14 @@ class ShortageController {
     }
 
     @Operation(
-            summary = "List the wines of which paid orders are short",
+            summary = "List stock shortages",
             description =
                     """
-                    These are the wines of which the point of sale has sold paid bottles, each with
-                    its newest 1,000 paid orders that are still in the shop. An order that lacks
-                    bottles has the `hold` `SHORT`, so packing, shipping and handing over get
-                    `ORDER_ON_HOLD`. The shortage falls when bottles come in, or when any of these
-                    orders gives some up.
+                    Returns products for which the point of sale (POS) sold stock that belonged to
+                    paid orders, each with its newest 1,000 paid orders still in the shop. An
+                    affected order's `hold` is `SHORT`, so packing, shipping and pick-up return
+                    `ORDER_ON_HOLD`. The shortage decreases when stock arrives or one of these
+                    orders releases units.
                     """)
     @RolesAllowed({"CELLAR", "SUPPORT"})
     @GetMapping("/api/products/shortages")

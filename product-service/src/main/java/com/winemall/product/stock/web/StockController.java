@@ -75,12 +75,13 @@ class StockController {
         this.clock = clock;
     }
 
+    /// @param id the product ID
     @Operation(
-            summary = "Get the stock of a wine",
+            summary = "Retrieve a product's stock",
             description =
                     """
-                    `allotted` is the part of `held` that planned and open sale events still have to
-                    sell.
+                    `allotted` is the part of `held` that scheduled and open sale events have left
+                    to sell.
                     """)
     @RolesAllowed("CELLAR")
     @ProblemCodes("404 PRODUCT_NOT_FOUND")
@@ -90,13 +91,10 @@ class StockController {
                 .orElseThrow(() -> ProductProblem.notFound(id));
     }
 
+    /// @param id the product ID
     @Operation(
-            summary = "List the stock movements of a wine",
-            description =
-                    """
-                    The newest movement of the inventory comes first. `recordedBy` names the member
-                    of staff or the API key that entered it.
-                    """)
+            summary = "List stock movements",
+            description = "Returns the product's stock ledger, newest first.")
     @RolesAllowed("CELLAR")
     @ProblemCodes("404 PRODUCT_NOT_FOUND")
     @GetMapping("/movements")
@@ -105,14 +103,15 @@ class StockController {
         return queries.movements(new ProductId(id), paging.withoutAfter(), paging.after());
     }
 
+    /// @param id the product ID
     @Operation(
-            summary = "Receive bottles into the stock",
+            summary = "Receive stock",
             description =
                     """
-                    Sending the same `reference` again changes nothing. With `eventId`, the units
-                    are kept for that event until it ends, and do not go to the wine's backorders.
-                    The event has to be planned or open for this wine, and sells units beyond its
-                    `quantity` only after that quantity has been raised.
+                    Idempotent by `reference`. With `eventId`, the units are reserved for that sale
+                    event until it ends, instead of filling backorders. The event must be scheduled
+                    or open for this product, and sells more than its `quantity` only after you
+                    raise it.
                     """)
     @RolesAllowed("CELLAR")
     @ProblemCodes({"404 PRODUCT_NOT_FOUND", "409 EVENT_NOT_PLANNED"})
@@ -152,14 +151,14 @@ class StockController {
                                 "Nothing was counted. Name another event, or none"));
     }
 
+    /// @param id the product ID
     @Operation(
-            summary = "Correct the stock of a wine",
+            summary = "Adjust stock",
             description =
                     """
-                    A negative quantity writes bottles off. If fewer bottles than that are free, the
-                    answer is `STOCK_HELD` with `onHand`, `held` and the ids of the `orders` that
-                    hold them. Bottles of an open sale event are written off with
-                    `POST /api/events/{id}/write-offs`.
+                    A negative quantity writes stock off. If too few units are unreserved, returns
+                    `STOCK_HELD` with `onHand`, `held` and the IDs of the reserving `orders`. For an
+                    open sale event's stock, use `POST /api/events/{id}/write-offs`.
                     """)
     @RolesAllowed("CELLAR")
     @ProblemCodes({"404 PRODUCT_NOT_FOUND", "409 STOCK_HELD"})
@@ -196,8 +195,11 @@ class StockController {
                 Map.of("onHand", stock.onHand(), "held", stock.held(), "orders", orders));
     }
 
-    /// @param reference unique for a receipt; the same one again has no effect
-    /// @param eventId the sale that the units are meant for
+    /// A request to receive stock.
+    ///
+    /// @param quantity the number of units received
+    /// @param reference the receipt's unique reference; duplicates are ignored
+    /// @param eventId the ID of the sale to reserve the units for
     @Schema(name = "StockReceipt")
     record Receipt(
             @NotNull @Min(1) @Max(1_000_000) Integer quantity,
@@ -205,7 +207,10 @@ class StockController {
             @Nullable UUID eventId)
             implements StrictBody {}
 
-    /// @param quantity negative to write bottles off
+    /// A manual stock adjustment.
+    ///
+    /// @param quantity the change in units; negative for a write-off
+    /// @param reason why the stock is adjusted
     record Correction(
             @NotNull @Min(-1_000_000) @Max(1_000_000) Integer quantity,
             @NotBlank @Size(max = 500) String reason)
@@ -213,7 +218,9 @@ class StockController {
 
     /// [Paging] for the ledger, whose rows have numbers as ids.
     ///
-    /// @param after the content starts behind this row
+    /// @param page the zero-based page number, counted from `after` if given; defaults to 0
+    /// @param size the page size, at most 100; defaults to 20
+    /// @param after the ID of the movement after which the page starts
     record MovementPaging(
             @Nullable @Min(0) @Max(100_000) Integer page,
             @Nullable @Min(1) @Max(Paging.SIZE_MAX) Integer size,

@@ -149,18 +149,34 @@ class StockQueries {
                 .list();
     }
 
-    /// @param orders the paid orders of the wine that are still in the shop, the newest first
+    /// A product with too little stock for its paid orders.
+    ///
+    /// @param productId the product ID
+    /// @param name the product name
+    /// @param missing the number of missing units
+    /// @param orders the product's paid orders that are still in the shop, newest first
     record StockShortage(ProductId productId, String name, int missing, List<ShortOrder> orders) {}
 
-    /// @param missing units that the order lacks; it is on hold unless this is 0
+    /// A paid order for a product with a shortage.
+    ///
+    /// @param orderId the order ID
+    /// @param quantity the number of units in the order
+    /// @param missing the number of missing units; the order is on hold unless this is 0
     record ShortOrder(OrderId orderId, int quantity, int missing) {}
 
-    /// @param held by unexpired holds and the allotments of sales
-    /// @param allotted units that planned and open sales have left to sell
-    /// @param missing units that paid orders lack, because they were sold at the counter
-    /// @param movementsTotal sum of the ledger, which on hand has to equal
-    /// @param drift difference between the counters and the ledger and holds; anything but 0 is a
-    ///   defect
+    /// A product's inventory levels.
+    ///
+    /// @param productId the product ID
+    /// @param onHand the number of unsold units, including reserved ones
+    /// @param held the number of units reserved by unexpired holds and sales
+    /// @param allotted the number of units that scheduled and open sales have left to sell
+    /// @param available the number of units that can be ordered now
+    /// @param waiting the number of backorders
+    /// @param missing the number of units missing from paid orders because they were sold at the
+    ///   point of sale
+    /// @param movementsTotal the sum of the stock ledger, which must equal `onHand`
+    /// @param drift the difference in units between the counters and the ledger and holds; any
+    ///   value but 0 indicates a bug
     record StockView(
             ProductId productId,
             int onHand,
@@ -172,7 +188,16 @@ class StockQueries {
             long movementsTotal,
             long drift) {}
 
-    /// @param reason of a correction
+    /// A stock ledger entry.
+    ///
+    /// @param id the movement ID
+    /// @param kind the movement type. `COUNTER` is a POS sale; `SHORT` is stock taken from paid
+    ///   orders for a POS sale, or returned to them if negative
+    /// @param quantity the change in units on hand
+    /// @param reference the reference of the cause, such as an order or receipt
+    /// @param reason the reason for a correction
+    /// @param recordedBy the staff member or API key that recorded the movement
+    /// @param at when the movement was recorded
     record MovementView(
             long id,
             StockMovement.Kind kind,

@@ -111,7 +111,7 @@ class ComposeIT {
 
     /// No order is paid, so at the end no stock may be held.
     ///
-    /// @param disturbance runs while the orders are placed
+    /// @param disturbance the fault to inject while the orders are placed
     private static void everyOrderEnds(Runnable disturbance) {
         var customers = new SignUps(mall).make(CUSTOMERS);
         var wine = new Offers(mall, admin()).wine("Scarce", UNITS);

@@ -132,7 +132,7 @@ class InstallationIT {
         server.runInRoot(ofProject(readme.trial()));
         var demo = server.run(ofProject(readme.demo()));
 
-        assertThat(demo).contains("Everything is as promised.");
+        assertThat(demo).contains("All checks passed.");
     }
 
     private Merchant install(Guide guide, String version)
@@ -194,7 +194,7 @@ class InstallationIT {
                 .allMatch(it -> it.endsWith(" running 0 false"));
     }
 
-    /// @param service empty for all containers
+    /// @param service the service name; empty for all containers
     private List<String> inspect(String service, String format) {
         var command =
                 "docker inspect --format '%s' $(docker compose -f small.yaml ps --all --quiet %s)";

@@ -31,7 +31,7 @@ final class ServerClone implements AutoCloseable {
     private int gatewayPort = 8080;
     private int httpsPort = 443;
 
-    /// @param log gets the logs of the containers at the end
+    /// @param log the destination of the container logs, written at the end
     ServerClone(Path directory, Path log) {
         this.origin = directory.resolve("origin");
         this.clone = directory.resolve("clone");

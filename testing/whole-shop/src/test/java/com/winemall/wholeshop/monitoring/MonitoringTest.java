@@ -34,15 +34,15 @@ class MonitoringTest {
         var planted =
                 watched(
                         alert("NoSection", "docs/runbook.md#nowhere"),
-                        alert("NotNamed", "docs/runbook.md#a-part-is-down"),
+                        alert("NotNamed", "docs/runbook.md#service-down"),
                         alert("NoRunbook", "null"),
-                        alert("Fine", "docs/runbook.md#a-part-is-down"),
-                        new Alert("Unclear", "up", "shrug", "docs/runbook.md#a-part-is-down"));
+                        alert("Fine", "docs/runbook.md#service-down"),
+                        new Alert("Unclear", "up", "shrug", "docs/runbook.md#service-down"));
 
         assertThat(planted.helpless())
                 .containsExactly(
                         "NoSection: there is no docs/runbook.md#nowhere",
-                        "NotNamed: docs/runbook.md#a-part-is-down does not name it",
+                        "NotNamed: docs/runbook.md#service-down does not name it",
                         "NoRunbook: there is no null",
                         "Unclear: severity shrug");
     }
@@ -98,7 +98,7 @@ class MonitoringTest {
         return new Watched(
                 List.of(alerts),
                 List.of(),
-                Map.of("a-part-is-down", "A part is down\n\nAlerts: `Fine`, `Unclear`."));
+                Map.of("service-down", "Service down\n\nAlerts: `Fine`, `Unclear`."));
     }
 
     private static Alert alert(String name, String runbook) {

@@ -17,8 +17,8 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// The alerts and dashboards of `deploy/monitoring`.
 ///
-/// @param alerts in the order of their file
-/// @param panels of all dashboards
+/// @param alerts the alerts, in file order
+/// @param panels the panels of all dashboards
 /// @param runbook sections of the runbook by their anchor
 public record Watched(List<Alert> alerts, List<Panel> panels, Map<String, String> runbook) {
 
@@ -28,7 +28,7 @@ public record Watched(List<Alert> alerts, List<Panel> panels, Map<String, String
     private static final Set<String> SEVERITIES = Set.of("page", "warning", "ticket");
     private static final String RUNBOOK = "docs/runbook.md#";
 
-    /// @param severity `page`, `warning` or `ticket`
+    /// @param severity the severity: `page`, `warning` or `ticket`
     public record Alert(String name, String expression, String severity, String runbookUrl) {}
 
     /// @param where dashboard and title

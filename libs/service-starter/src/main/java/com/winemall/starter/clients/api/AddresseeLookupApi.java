@@ -9,11 +9,11 @@ import java.util.UUID;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.service.annotation.PostExchange;
 
-/// user-service tells order-service in whose name and language an invoice is written.
+/// Internal user-service API that gives order-service the addressee and language of an invoice.
 @ReadTimeout(seconds = 4)
 public interface AddresseeLookupApi {
 
-    /// Former customers are left out.
+    /// Former customers are omitted.
     @PostExchange("/lookups/addressees")
     List<Addressee> addressees(@RequestBody Set<UUID> ids);
 

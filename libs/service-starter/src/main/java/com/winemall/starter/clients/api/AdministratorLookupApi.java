@@ -4,7 +4,7 @@ import com.winemall.contracts.CustomerId;
 import java.util.List;
 import org.springframework.web.service.annotation.GetExchange;
 
-/// user-service tells another service who the shop's administrators are.
+/// Internal user-service API that lists the shop's administrators.
 public interface AdministratorLookupApi {
 
     @GetExchange("/lookups/administrators")

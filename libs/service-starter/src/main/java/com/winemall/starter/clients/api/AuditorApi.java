@@ -6,7 +6,7 @@ import jakarta.validation.constraints.NotNull;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.service.annotation.PostExchange;
 
-/// user-service issues tokens for the scheduled audit in exchange for a shared secret.
+/// Internal user-service API that exchanges a shared secret for the scheduled audit's access token.
 
 public interface AuditorApi {
 
@@ -15,6 +15,6 @@ public interface AuditorApi {
 
     record Credentials(@NotNull Secret secret) {}
 
-    /// @param expiresIn seconds until the token expires
+    /// @param expiresIn the token lifetime in seconds
     record Token(Secret accessToken, String tokenType, long expiresIn) {}
 }

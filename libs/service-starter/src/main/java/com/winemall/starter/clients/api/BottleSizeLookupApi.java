@@ -9,13 +9,13 @@ import java.util.UUID;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.service.annotation.PostExchange;
 
-/// product-service tells the sizes of bottles, for the report of the litres that were sent.
+/// Internal product-service API that returns bottle sizes for the report of litres shipped.
 @ReadTimeout(seconds = 4)
 public interface BottleSizeLookupApi {
 
     int IDS_MAX = 1_000;
 
-    /// Unknown wines are left out.
+    /// Unknown wines are omitted.
     @PostExchange("/lookups/bottle-sizes")
     List<BottleSize> sizes(@Valid @RequestBody BottleSizeLookup body);
 

@@ -8,8 +8,8 @@ import java.util.UUID;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.service.annotation.PostExchange;
 
-/// order-service tells which units had left the shop at the time of a count, because its messages
-/// about them may still be under way (ADR 88).
+/// Internal order-service API that reports which units had left the shop at the time of a
+/// stocktake, because the corresponding messages may still be in flight (ADR 88).
 @ReadTimeout(seconds = 4)
 public interface DepartureLookupApi {
 
@@ -20,8 +20,8 @@ public interface DepartureLookupApi {
 
     record DepartureLookup(Set<UUID> productIds, Instant at) {}
 
-    /// @param id of an order, or of a sale
-    /// @param units all that it has handed over or written off, less those that were restocked
-    /// @param handedOver whether the order was sent or collected; false for a sale
+    /// @param id the order ID or sale ID
+    /// @param units the units handed over or written off, less those restocked
+    /// @param handedOver whether the order was shipped or collected; false for a sale
     record Departure(UUID id, UUID productId, int units, boolean handedOver) {}
 }

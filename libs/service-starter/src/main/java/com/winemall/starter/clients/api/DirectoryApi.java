@@ -13,38 +13,56 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.service.annotation.GetExchange;
 import org.springframework.web.service.annotation.PostExchange;
 
-/// user-service's part of the console's list of customers.
+/// Internal user-service API behind the console's customer list.
 @ReadTimeout(seconds = 4)
 public interface DirectoryApi {
 
     @GetExchange("/api/users/directory/ids")
     MatchingMembers matchingMembers(@Valid MemberFilter filter);
 
-    /// Unknown ids are left out.
+    /// Unknown IDs are omitted.
     @PostExchange("/api/users/directory/entries")
     List<DirectoryEntry> directoryEntries(@Valid @RequestBody WantedEntries body);
 
-    /// @param byName true for the order of the names; otherwise the newest account comes first
-    /// @param limit absent for all
+    /// The customer directory filters.
+    ///
+    /// @param group the customer group ID to filter by
+    /// @param only a filter on marketing consent or unclaimed accounts
+    /// @param byName whether to sort by name instead of newest first
+    /// @param limit the maximum number of IDs to return; unlimited by default
     record MemberFilter(
             @Nullable UUID group,
             @Nullable Only only,
             @Nullable Boolean byName,
             @Nullable @Min(1) Integer limit) {}
 
-    /// Narrows the list by the consent to advertising, or to imported accounts that are unclaimed.
+    /// Filters the list by marketing consent, or to unclaimed imported accounts.
     enum Only {
         CONSENTING,
         NOT_CONSENTING,
         UNCLAIMED
     }
 
-    /// @param total how many members match, whatever the limit
+    /// The users that match a filter.
+    ///
+    /// @param ids the user IDs
+    /// @param total the total number of matches, regardless of the limit
     record MatchingMembers(List<UUID> ids, long total) {}
 
+    /// A request for customer directory entries.
+    ///
+    /// @param ids the user IDs
     record WantedEntries(@NotNull @Size(max = 100) List<@NotNull UUID> ids) {}
 
-    /// @param consenting whether advertising may be sent
+    /// A customer directory entry.
+    ///
+    /// @param id the customer ID
+    /// @param email the email address
+    /// @param name the customer's name
+    /// @param groups the IDs of the customer's groups
+    /// @param note the staff note, if any
+    /// @param unclaimed whether the account was imported and has not been claimed
+    /// @param consenting whether the customer may be sent marketing emails
     record DirectoryEntry(
             UUID id,
             String email,

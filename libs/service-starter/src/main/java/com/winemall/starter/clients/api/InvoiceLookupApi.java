@@ -5,11 +5,11 @@ import java.util.UUID;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.service.annotation.GetExchange;
 
-/// order-service hands out the file that is attached to the mail about an invoice or a credit note.
+/// Internal order-service API that serves invoice and credit note PDFs for email attachments.
 @ReadTimeout(seconds = 4)
 public interface InvoiceLookupApi {
 
-    /// Returns the stored PDF. Answers 404 if there is no such document.
+    /// Returns the stored PDF. Responds with 404 if there is no such document.
     @GetExchange("/lookups/invoices/{id}/pdf")
     byte[] pdf(@PathVariable UUID id);
 }

@@ -11,15 +11,19 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.service.annotation.PostExchange;
 
-/// user-service tells staff who the members with some ids or addresses are.
+/// Internal user-service API with which staff look up members by ID or email address.
 @ReadTimeout(seconds = 4)
 public interface MemberLookupApi {
 
     /// This is a POST, because lists of customers are too long for a query string. Unknown
-    /// customers are left out.
+    /// customers are omitted.
     @PostExchange("/api/users/lookups")
     List<Profile> lookUp(@Valid @RequestBody Lookup body);
 
+    /// A bulk user lookup.
+    ///
+    /// @param emails the email addresses to look up
+    /// @param ids the user IDs to look up
     @JsonInclude(JsonInclude.Include.NON_NULL)
     record Lookup(
             @Nullable @Size(max = 1_000) List<@NotNull String> emails,

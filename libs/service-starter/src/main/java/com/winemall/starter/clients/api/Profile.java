@@ -9,13 +9,22 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The response about a member.
+/// A user profile.
 ///
-/// @param localeIsDefault true if the member has never chosen a language; else absent
-/// @param passwordless true if the member has no password; else absent
-/// @param unclaimed true if the account was imported and its owner has not claimed it; else absent
-/// @param advertisingConsentAt absent unless the member agrees to advertising
-/// @param groups absent if the member is in none
+/// @param id the user ID
+/// @param email the email address
+/// @param name the user's name
+/// @param grade the membership grade
+/// @param locale the preferred language
+/// @param localeIsDefault true if the user has never chosen a language; otherwise absent
+/// @param role the user's role
+/// @param emailConfirmed whether the email address is confirmed
+/// @param adult whether the user has passed age verification
+/// @param createdAt the creation time
+/// @param passwordless true if the user has no password; otherwise absent
+/// @param unclaimed true if the account was imported and has not been claimed; otherwise absent
+/// @param advertisingConsentAt when the user consented to marketing; absent without consent
+/// @param groups the IDs of the user's customer groups; absent if there are none
 public record Profile(
         CustomerId id,
         String email,

@@ -5,12 +5,12 @@ import java.util.UUID;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.service.annotation.GetExchange;
 
-/// The call of the public API in which user-service describes one member. Unlike [MemberLookupApi],
-/// it is open to every role of staff.
+/// The public user-service endpoint that returns a member's profile. Unlike [MemberLookupApi], it
+/// is open to every staff role.
 @ReadTimeout(seconds = 4)
 public interface ProfileApi {
 
-    /// The answer is 404 if there is no such member.
+    /// Responds with 404 if there is no such member.
     @GetExchange("/api/users/{id}")
     Profile profile(@PathVariable UUID id);
 }

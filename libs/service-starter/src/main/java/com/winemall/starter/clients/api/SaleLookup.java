@@ -13,18 +13,19 @@ import org.jspecify.annotations.Nullable;
 /// An offer, as order-service describes it.
 ///
 /// @param release false for an allocation, and true also for a ballot
-/// @param items without the wines that were cancelled while the others stayed
-/// @param entriesUntil absent unless it is a ballot
-/// @param openings the earliest first; the last one is for all customers
+/// @param items the wines on offer, excluding those cancelled individually
+/// @param entriesUntil the entry deadline; absent unless it is a ballot
+/// @param openings the openings, earliest first; the last one is for all customers
 /// @param lottery how long before an opening the lottery takes entries
-/// @param confirmedBefore if present, the release admits accounts that were confirmed before then
-/// @param boughtBefore if true, the release admits customers who have bought before
+/// @param confirmedBefore the time before which an account must have been confirmed; absent for no
+///   restriction
+/// @param boughtBefore whether the release admits customers who have bought before
 /// @param over true if it has ended, was closed or was cancelled
 /// @param soldOut true if a release has no free unit, and keeps none for a later tier, or if a
 ///   ballot takes no more entries
 /// @param calledOff the merchant's message, if the sale was cancelled
-/// @param story absent if the sale has none, and for an allocation, whose story is only for the
-///   customers on its list
+/// @param story the sale's story; absent if the sale has none, and for an allocation, whose story
+///   is only for the customers on its list
 public record SaleLookup(
         SaleId id,
         boolean release,
@@ -46,8 +47,9 @@ public record SaleLookup(
         openings = List.copyOf(openings);
     }
 
-    /// @param price of one unit in minor units; absent for the wine's list price
-    /// @param supply absent for an allocation, and in the answers of version 1.0.0
+    /// @param price the unit price in minor units; absent for the list price
+    /// @param supply the quantity and purchase limit; absent for an allocation, and in the
+    ///   responses of version 1.0.0
     public record Item(ProductId productId, @Nullable Long price, @Nullable Supply supply) {}
 
     /// @param quantity the units of a wine that the sale offers in all

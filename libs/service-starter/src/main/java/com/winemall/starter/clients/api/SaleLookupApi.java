@@ -7,7 +7,7 @@ import java.util.UUID;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.service.annotation.GetExchange;
 
-/// order-service tells what reminders, announcements and webhooks say about a sale.
+/// Internal order-service API that returns sale details for reminders, announcements and webhooks.
 @ReadTimeout(seconds = 2)
 public interface SaleLookupApi {
 
@@ -15,7 +15,7 @@ public interface SaleLookupApi {
     @GetExchange("/lookups/releases")
     List<SaleLookup> currentReleases();
 
-    /// Answers 404 if there is no such sale.
+    /// Responds with 404 if there is no such sale.
     @GetExchange("/lookups/sales/{id}")
     SaleLookup one(@PathVariable UUID id);
 
@@ -23,8 +23,16 @@ public interface SaleLookupApi {
     @GetExchange("/lookups/sales")
     List<SaleProgress> recent();
 
-    /// @param release false for an allocation
-    /// @param productId of the first item, like `quantity`
+    /// The current state of a release or allocation.
+    ///
+    /// @param saleId the sale ID
+    /// @param release true for a release, false for an allocation
+    /// @param productId the product ID of the first item
+    /// @param stage the sale's stage
+    /// @param quantity the number of units of the first item
+    /// @param opensAt when the sale opens
+    /// @param endsAt when the sale ends
+    /// @param items the state of each item
     record SaleProgress(
             UUID saleId,
             boolean release,
@@ -35,6 +43,11 @@ public interface SaleLookupApi {
             Instant endsAt,
             List<ItemProgress> items) {}
 
+    /// The current state of one item in a sale.
+    ///
+    /// @param productId the product ID
+    /// @param quantity the number of units offered
+    /// @param stage the item's stage
     record ItemProgress(UUID productId, int quantity, Stage stage) {}
 
     enum Stage {

@@ -4,10 +4,10 @@ import com.winemall.contracts.LocalizedText;
 import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/// What the merchant tells customers about a sale.
+/// The merchant's description of a sale.
 ///
-/// @param text plain text, in which line breaks are kept
-/// @param picture the name of an uploaded picture, which is served below `/api/shop/pictures/`
+/// @param text the description as plain text, with line breaks preserved
+/// @param picture the file name of an uploaded image, served under `/api/shop/pictures/`
 @Schema(name = "EventStory")
 public record SaleStory(@Nullable LocalizedText text, @Nullable String picture) {
 

@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.service.annotation.GetExchange;
 
-/// product-service tells whether there are bottles for a replacement or a reinstated order, and
-/// what webhooks say about the stock.
+/// Internal product-service API that returns stock levels for replacements, reinstated orders and
+/// webhooks.
 @ReadTimeout(seconds = 2)
 public interface StockLookupApi {
 
@@ -19,8 +19,13 @@ public interface StockLookupApi {
     @GetExchange("/lookups/stock")
     List<WineStock> levels();
 
-    /// @param onHand the units that are not sold, including those that unpaid orders and sales hold
-    /// @param available the units that an order outside a sale can have now
+    /// A product's stock level.
+    ///
+    /// @param productId the product ID
+    /// @param sku the merchant's stock keeping unit (SKU)
+    /// @param onHand the number of unsold units, including those reserved by unpaid orders and
+    ///   sales
+    /// @param available the number of units that can be ordered from the catalogue now
     record WineStock(UUID productId, @Nullable String sku, int onHand, int available) {}
 
     /// @param units that no order, backorder or sale claims, even if the wine is off sale; 0 for an

@@ -5,11 +5,11 @@ import java.util.UUID;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.service.annotation.GetExchange;
 
-/// product-service tells what reminders and announcements say about a wine.
+/// Internal product-service API that returns wine details for reminders and announcements.
 @ReadTimeout(seconds = 2)
 public interface WineLookupApi {
 
-    /// Answers 404 if there is no such wine.
+    /// Responds with 404 if there is no such wine.
     @GetExchange("/lookups/wines/{id}")
     WineLookup one(@PathVariable UUID id);
 }

@@ -1,4 +1,4 @@
-/// The calls that one service offers to another, with their requests and answers.
+/// The internal service-to-service APIs, with their request and response types.
 @NullMarked
 package com.winemall.starter.clients.api;
 

@@ -8,7 +8,7 @@ public final class AfterCommit {
 
     private AfterCommit() {}
 
-    /// @throws IllegalStateException without a transaction
+    /// @throws IllegalStateException if no transaction is active
     public static void run(Runnable what) {
         TransactionSynchronizationManager.registerSynchronization(
                 new TransactionSynchronization() {

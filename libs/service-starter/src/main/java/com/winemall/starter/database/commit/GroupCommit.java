@@ -20,14 +20,17 @@ import org.springframework.transaction.support.TransactionOperations;
 /// Commits the items of concurrent callers in one transaction (group commit). Items that arrive
 /// during one commit form the next.
 ///
-/// @param <T> an item
+/// This class is thread-safe. A bounded queue provides backpressure, and a single thread runs the
+/// transactions.
+///
+/// @param <T> the item type
 /// @param <R> the result for one item, returned after the commit
 public final class GroupCommit<T, R> extends Worker {
 
     private static final Logger log = LoggerFactory.getLogger(GroupCommit.class);
 
-    /// So many waiting items end a pause. Larger batches would save little more, and the gateway
-    /// sends only 32 ordinary requests at a time, so no further ones might come.
+    /// The queue length that ends a pause early. Larger batches would save little more, and the
+    /// gateway sends only 32 ordinary requests at a time, so no further ones might come.
     private static final int ENOUGH_ITEMS = 24;
 
     private final String name;
@@ -40,12 +43,12 @@ public final class GroupCommit<T, R> extends Worker {
     /// Used by the committing thread only.
     private long pauseEndNanos = System.nanoTime();
 
-    /// @param name of the thread that commits
-    /// @param work runs in one transaction for a whole batch; returns one result for each item, in
-    ///   the same order
-    /// @param batchMax most items in one transaction
+    /// @param name the name of the committing thread
+    /// @param work the function that processes a batch in one transaction and returns one result
+    ///   per item, in order
+    /// @param batchMax the maximum number of items per transaction
     /// @param linger how long a commit waits for more items
-    /// @param queueMax most callers that may wait
+    /// @param queueMax the maximum number of waiting callers
     public GroupCommit(
             String name,
             TransactionOperations transaction,
@@ -62,7 +65,7 @@ public final class GroupCommit<T, R> extends Worker {
         this.queue = new ArrayBlockingQueue<>(queueMax);
     }
 
-    /// Waits until the item is committed.
+    /// Blocks until the item is committed.
     ///
     /// @throws Overloaded if too many callers are waiting; nothing was committed
     /// @throws RuntimeException thrown by the work for this item; nothing was committed
@@ -126,8 +129,9 @@ public final class GroupCommit<T, R> extends Worker {
         }
     }
 
-    /// If a batch fails, each item is tried alone, so that an item with an error fails only its own
-    /// caller. During an outage all fail at once: one by one they would each wait for the timeout.
+    /// If a batch fails, each item is retried individually, so that an item with an error fails
+    /// only its own caller. During an outage all fail at once: one by one they would each wait for
+    /// the timeout.
     private void commitTogether(List<Waiting<T, R>> batch) {
         try {
             complete(batch);
@@ -167,7 +171,7 @@ public final class GroupCommit<T, R> extends Worker {
 
     private record Waiting<T, R>(T item, CompletableFuture<R> result, Context trace) {}
 
-    /// Too many callers are waiting.
+    /// Thrown to shed load when too many callers are waiting.
     public static class Overloaded extends RuntimeException {
 
         private static final long serialVersionUID = 1;

@@ -2,9 +2,9 @@ package com.winemall.starter.database.commit;
 
 import java.time.Duration;
 
-/// How long a [GroupCommit] waits for further items. Slow commits are a sign of busy processors or
-/// a busy database. Larger batches relieve both, so the wait grows with the time that the last
-/// commit took (ADR 6).
+/// The adaptive batching delay of a [GroupCommit]. Slow commits are a sign of a busy CPU or a busy
+/// database. Larger batches relieve both, so the wait grows with the time that the last commit took
+/// (ADR 6).
 ///
 /// @param min the wait after the first item of a batch has arrived
 /// @param max the longest pause after a slow commit

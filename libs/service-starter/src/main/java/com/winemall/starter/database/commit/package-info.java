@@ -1,4 +1,4 @@
-/// Group commit, and work that follows a commit.
+/// Group commit and after-commit callbacks.
 @NullMarked
 package com.winemall.starter.database.commit;
 

@@ -4,10 +4,11 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
 import java.util.UUID;
 
-/// The database lacks transactions that it had confirmed, after a failover or a restore. Both times
-/// are those of the database's clock.
+/// A loss of committed transactions after a database failover or restore. Both times use the
+/// database's clock.
 ///
-/// @param lostAfter the transactions that were committed before this moment are still there
-/// @param noticedAt when the service noticed the loss; all lost transactions are older
+/// @param id the data loss ID
+/// @param lostAfter the time before which all committed transactions are intact
+/// @param noticedAt when the service detected the loss; all lost transactions are older
 @Schema(name = "Rewind")
 public record DataLoss(UUID id, Instant lostAfter, Instant noticedAt) {}

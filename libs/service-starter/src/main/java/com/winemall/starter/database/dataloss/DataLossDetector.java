@@ -116,7 +116,7 @@ class DataLossDetector extends Worker {
     }
 
     /// Starts before consumers, timers and the web server, so that none of them works on a database
-    /// without knowing of its data loss.
+    /// without knowing about its data loss.
     @Override
     public int getPhase() {
         return Integer.MIN_VALUE;

@@ -33,7 +33,7 @@ class DataLossTables {
 
     /// Writes a heartbeat, provided that the database has an earlier one.
     ///
-    /// @param earlier null to write the heartbeat in any case
+    /// @param earlier the heartbeat that must exist; null to write unconditionally
     /// @return empty if the earlier heartbeat is lost
     Optional<Written> beat(UUID instance, Writer writer, long number, @Nullable Heartbeat earlier) {
         return jdbc.sql(

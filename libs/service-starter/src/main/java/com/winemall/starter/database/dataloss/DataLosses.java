@@ -21,11 +21,13 @@ import org.springframework.transaction.support.TransactionOperations;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/// Says whether this service's database has lost transactions that it had confirmed.
+/// Detects whether this service's database has lost committed transactions.
 ///
 /// The instance commits a [Heartbeat] every second ([DataLossDetector]), and each time requires
 /// that its previous heartbeat is still there. If it is not, a [DataLoss] is stored. It stays open,
 /// for all instances and across restarts, until an operator resolves it.
+///
+/// This class is thread-safe.
 public class DataLosses {
 
     private static final Logger log = LoggerFactory.getLogger(DataLosses.class);
@@ -53,14 +55,14 @@ public class DataLosses {
                 .register(meters);
     }
 
-    /// Returns the data loss that no operator has resolved yet. It makes no query, and its answer
-    /// is up to a second old.
+    /// Returns the data loss that no operator has resolved yet. The value is cached and may be up
+    /// to a second stale.
     public Optional<DataLoss> open() {
         return Optional.ofNullable(open);
     }
 
     /// Returns when the last data loss was noticed, even if it is resolved. Each further loss
-    /// changes this time. It makes no query, and its answer is up to a second old.
+    /// changes this time. The value is cached and may be up to a second stale.
     public Optional<Instant> lastNoticedAt() {
         return Optional.ofNullable(lastNoticedAt);
     }
@@ -70,8 +72,8 @@ public class DataLosses {
         return tables.lastNoticedAt();
     }
 
-    /// Reads a value that changes with each data loss, and differs between databases. A position in
-    /// this database that a client keeps is valid only within its epoch.
+    /// Reads the database epoch, which changes with each data loss and differs between databases. A
+    /// client's cursor is valid only within its epoch.
     public String readEpoch() {
         var history = tables.identity() + "/" + tables.lastNoticedAt().orElse(Instant.EPOCH);
         return HexFormat.of().formatHex(Sha256.of(history), 0, Long.BYTES);
@@ -88,14 +90,14 @@ public class DataLosses {
         return !isStartChecked || !tables.has(lastCommitted());
     }
 
-    /// Returns whether a data loss is open, for a consumer that gives out what exists only once.
-    /// Call it first in the transaction of the poll; it costs one statement.
+    /// Returns whether a data loss is open, for a consumer that allocates a limited resource. Call
+    /// it first in the transaction of the poll; it costs one statement.
     ///
     /// Unlike [#open], it is exact in the first transaction after a failover. It also writes a
     /// heartbeat in this transaction, so that its loss is noticed even if nothing else was lost.
     ///
     /// @throws TransientDataAccessResourceException until the database has been compared with the
-    ///   heartbeat in Kafka; the poll is then delivered again
+    ///   heartbeat in Kafka; the poll is then redelivered
     public boolean checkInTransaction() {
         if (!isStartChecked) {
             throw new TransientDataAccessResourceException(
@@ -111,7 +113,7 @@ public class DataLosses {
 
     /// Checks that the database has what the instances before this one committed.
     ///
-    /// @param published their last heartbeat, or null if none is known
+    /// @param published the last heartbeat of the earlier instances, or null if none is known
     void checkStart(@Nullable Heartbeat published) {
         check();
         if (published != null) {
@@ -120,7 +122,7 @@ public class DataLosses {
         isStartChecked = true;
     }
 
-    /// This method is synchronized, so that an earlier answer never replaces a later one.
+    /// Synchronized so that a stale result never overwrites a newer one.
     private synchronized void check(@Nullable Heartbeat expected) {
         var found =
                 transaction.execute(_ ->
@@ -132,7 +134,7 @@ public class DataLosses {
                     .addKeyValue("dataLossId", found.get().id())
                     .addKeyValue("lostAfter", found.get().lostAfter())
                     .log(
-                            "database has lost committed transactions; see \"A database has lost data\" in the runbook");
+                            "database has lost committed transactions; see \"Database data loss\" in the runbook");
         }
         open = found.orElse(null);
     }
@@ -145,8 +147,7 @@ public class DataLosses {
                             tables.recordLossOf(Objects.requireNonNull(expected));
                             return tables.beat(instance, writer, number, null).orElseThrow();
                         });
-        // A commit that was not confirmed may be lost without any fault, even with a synchronous
-        // replica.
+        // An unacknowledged commit may legitimately be lost, even with a synchronous replica.
         TransactionSynchronizationManager.registerSynchronization(
                 new TransactionSynchronization() {
                     @Override
@@ -166,9 +167,9 @@ public class DataLosses {
         return Objects.requireNonNull(lastCommitted);
     }
 
-    /// Ends a data loss. Repeating it changes nothing.
+    /// Resolves a data loss. This method is idempotent.
     ///
-    /// @param actor the operator's name and id
+    /// @param actor the operator's name and ID
     /// @return whether this database has such a data loss
     public boolean resolve(UUID id, String actor, String reason) {
         if (!tables.resolve(id, actor, reason)) {

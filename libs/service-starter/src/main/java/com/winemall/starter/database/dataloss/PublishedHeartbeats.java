@@ -30,7 +30,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// The heartbeat is the metadata of an offset of the consumer group `<service>.database`, which has
 /// no members. Kafka replicates and compacts offsets, and returns the latest one with one request.
 ///
-/// Methods throw [KafkaException] if Kafka does not answer in time.
+/// Methods throw [KafkaException] if Kafka does not respond in time.
 public class PublishedHeartbeats implements DisposableBean {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
@@ -47,7 +47,7 @@ public class PublishedHeartbeats implements DisposableBean {
     }
 
     /// Returns the data losses of these services' databases, by the name of the service. A service
-    /// that has published nothing, as in an emptied Kafka, is left out.
+    /// that has published nothing, as in an emptied Kafka, is omitted.
     public Map<String, DataLossState> dataLossesOf(Collection<String> services) {
         Map<String, DataLossState> states = new HashMap<>();
         readAll(services)
@@ -120,7 +120,7 @@ public class PublishedHeartbeats implements DisposableBean {
 
     /// The JSON keeps the names that version 1.0.0 reads and writes.
     ///
-    /// @param database its identity
+    /// @param database the database identity
     record Published(
             UUID database,
             @JsonProperty("mark") Heartbeat heartbeat,
@@ -128,6 +128,6 @@ public class PublishedHeartbeats implements DisposableBean {
             @JsonProperty("lastRewindAt") @Nullable Instant lastLossAt) {}
 
     /// @param isOpen whether the database has an open [DataLoss]
-    /// @param lastNoticedAt see [DataLosses#lastNoticedAt]
+    /// @param lastNoticedAt the detection time of the last loss; see [DataLosses#lastNoticedAt]
     public record DataLossState(boolean isOpen, @Nullable Instant lastNoticedAt) {}
 }

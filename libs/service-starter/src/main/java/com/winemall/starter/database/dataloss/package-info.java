@@ -1,4 +1,4 @@
-/// Notices that the database has lost committed transactions, after a failover to an asynchronous
+/// Detects that the database has lost committed transactions, after a failover to an asynchronous
 /// replica or a restore (ADR 68). Start reading at `DataLosses`.
 @NullMarked
 package com.winemall.starter.database.dataloss;

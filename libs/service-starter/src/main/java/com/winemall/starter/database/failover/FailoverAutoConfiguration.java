@@ -7,7 +7,7 @@ import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.context.annotation.Bean;
 
-/// Lets the pool follow a failover of PostgreSQL.
+/// Makes the connection pool follow a PostgreSQL failover.
 @AutoConfiguration
 public class FailoverAutoConfiguration {
 

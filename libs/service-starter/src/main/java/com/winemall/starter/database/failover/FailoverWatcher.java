@@ -7,8 +7,9 @@ import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Notices that the database's address leads to another server, and closes the connections to the
-/// old one (ADR 81). A timeout only makes it connect again, so a slow server loses no statement.
+/// Detects that the database address points to a different server, and closes the connections to
+/// the old one (ADR 81). A timeout only triggers a reconnect, so statements on a slow server are
+/// not aborted.
 final class FailoverWatcher extends Worker {
 
     private static final Logger log = LoggerFactory.getLogger(FailoverWatcher.class);
@@ -16,7 +17,7 @@ final class FailoverWatcher extends Worker {
     private static final Duration INTERVAL = Duration.ofSeconds(1);
     private static final int TIMEOUT_SECONDS = 3;
 
-    /// A replaced primary may go on answering, so even a working connection is renewed.
+    /// A replaced primary may keep responding, so even a working connection is renewed.
     private static final int CHECKS_PER_CONNECTION = 10;
 
     private final ServerConnections connections;
@@ -36,7 +37,7 @@ final class FailoverWatcher extends Worker {
                 } while (++checks < CHECKS_PER_CONNECTION && connection.isValid(TIMEOUT_SECONDS));
             } catch (SQLException | IOException e) {
                 // An outage has alerts of its own.
-                log.atDebug().setCause(e).log("database not checked for a failover; retrying");
+                log.atDebug().setCause(e).log("database failover check failed; retrying");
                 Thread.sleep(INTERVAL);
             }
         }

@@ -30,7 +30,8 @@ public final class PostgresSockets extends SocketFactory {
         this.key = settings.getProperty(KEY);
     }
 
-    /// @param receiver gets each socket that the driver tries; the last one is the connection's
+    /// @param receiver the callback for each socket that the driver tries; the last one is the
+    ///   connection's
     static Connection connect(String url, Properties settings, Consumer<Socket> receiver)
             throws SQLException {
         var key = Long.toString(KEYS.incrementAndGet());

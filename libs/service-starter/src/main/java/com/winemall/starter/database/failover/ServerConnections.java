@@ -23,8 +23,9 @@ final class ServerConnections extends AbstractDriverBasedDataSource {
     private static final Logger log = LoggerFactory.getLogger(ServerConnections.class);
 
     /// A machine that loses its power or its network closes no connection, and PostgreSQL would
-    /// keep the row locks of its transactions for more than two hours. With these settings it gives
-    /// up a client after 30 s of silence. The kernel of a busy client still answers the probes.
+    /// keep the row locks of its transactions for more than two hours. With these TCP keepalive
+    /// settings it drops a client after 30 s of silence. The kernel of a busy client still
+    /// acknowledges the probes.
     private static final String DETECT_VANISHED_CLIENT =
             """
             set tcp_keepalives_idle = '10s';
@@ -88,7 +89,7 @@ final class ServerConnections extends AbstractDriverBasedDataSource {
         if (!replaced.isEmpty()) {
             log.atWarn()
                     .addKeyValue("connections", replaced.size())
-                    .log("database server replaced; connections to the old one closed");
+                    .log("database failover or restart detected; stale connections closed");
         }
         return opened.connection();
     }

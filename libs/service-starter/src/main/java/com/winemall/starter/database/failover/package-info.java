@@ -1,4 +1,4 @@
-/// Ends the connections to a PostgreSQL server that another one has replaced.
+/// Evicts connections to the old PostgreSQL primary after a failover.
 @NullMarked
 package com.winemall.starter.database.failover;
 

@@ -13,7 +13,7 @@ public final class SqlArrays {
 
     private SqlArrays() {}
 
-    /// Returns the values as texts. This also works for ids, instants, enums and JSON if the
+    /// Returns the values as strings. This also works for IDs, instants, enums and JSON if the
     /// statement casts the array, as in `:ids::uuid[]`.
     public static <T> @Nullable String[] texts(
             Collection<T> rows, Function<? super T, ? extends @Nullable Object> column) {

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// The columns that are written to a table, each with its type and its value in one place. Makes
+/// A table mapping that declares each column's type and value in one place. Generates bulk
 /// statements that write any number of rows through `unnest`.
 public final class SqlTable<T> {
 
@@ -39,7 +39,8 @@ public final class SqlTable<T> {
                         .collect(Collectors.joining(", "));
     }
 
-    /// @param value is sent as its text, and cast to the type
+    /// @param value the accessor for the column value, which is bound as a string and cast to the
+    ///   type
     public static <T> Column<T> column(
             String name, String type, Function<T, @Nullable Object> value) {
         return new Column<>(name, type, value);

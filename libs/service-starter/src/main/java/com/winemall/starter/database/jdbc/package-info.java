@@ -1,4 +1,4 @@
-/// Helps with SQL: arrays for batches, columns of a row.
+/// JDBC helpers for bulk statements and column conversion.
 @NullMarked
 package com.winemall.starter.database.jdbc;
 

@@ -6,10 +6,10 @@ import jakarta.persistence.PostPersist;
 import jakarta.persistence.Transient;
 import org.springframework.data.domain.Persistable;
 
-/// An entity that has its id before it is stored. Spring Data would take such an entity for an
-/// existing row, and select that row before each insert.
+/// A JPA entity with an application-assigned ID. Spring Data would otherwise treat it as an
+/// existing row and run a `select` before each insert.
 ///
-/// @param <I> the type of the id
+/// @param <I> the type of the ID
 @MappedSuperclass
 public abstract class EntityWithAssignedId<I> implements Persistable<I> {
 

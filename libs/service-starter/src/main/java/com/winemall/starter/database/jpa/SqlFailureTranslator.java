@@ -8,9 +8,9 @@ import org.springframework.jdbc.UncategorizedSQLException;
 import org.springframework.jdbc.support.SQLExceptionSubclassTranslator;
 import org.springframework.jdbc.support.SQLExceptionTranslator;
 
-/// Gives a failure of the database the same exception, whether Hibernate or `JdbcClient` met it.
-/// Without it, Hibernate would report a server that shuts down as a `JpaSystemException`, which is
-/// not recognised as an outage.
+/// Translates a database error to the same exception for both Hibernate and `JdbcClient`. Without
+/// it, Hibernate would report a server that shuts down as a `JpaSystemException`, which is not
+/// recognised as an outage.
 final class SqlFailureTranslator implements SQLExceptionTranslator {
 
     private final SQLExceptionTranslator standard = new SQLExceptionSubclassTranslator();

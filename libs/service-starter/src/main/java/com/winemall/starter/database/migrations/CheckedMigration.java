@@ -18,9 +18,9 @@ import org.springframework.core.retry.RetryTemplate;
 import org.springframework.dao.DataAccessResourceFailureException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// Refuses a database that this version cannot work with, before anything is written to it.
+/// Fails fast on an incompatible database, before anything is written to it.
 ///
-/// @param migration runs for each library and for the service, if all checks pass
+/// @param migration the strategy that runs for each library and for the service, if all checks pass
 record CheckedMigration(FlywayMigrationStrategy migration) implements FlywayMigrationStrategy {
 
     private static final String HISTORY = "flyway_schema_history";

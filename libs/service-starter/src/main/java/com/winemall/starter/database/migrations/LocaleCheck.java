@@ -3,8 +3,8 @@ package com.winemall.starter.database.migrations;
 import com.winemall.settings.InvalidSetting;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// Finds a database that knows only the letters of ASCII. In it, `ilike` does not find "Échezeaux"
-/// by "échezeaux", and Korean words have no trigrams.
+/// Detects a database with an ASCII-only locale. In it, `ilike` does not find "Échezeaux" by
+/// "échezeaux", and Korean words have no trigrams.
 final class LocaleCheck {
 
     private LocaleCheck() {}

@@ -25,7 +25,7 @@ public class MigrationsAutoConfiguration {
     }
 
     /// @param migrations whether this process migrates the schema
-    /// @param migrationsAwaitMax timeout of [Migrations#AWAIT]
+    /// @param migrationsAwaitMax the timeout of [Migrations#AWAIT]
     @ConfigurationProperties("winemall")
     record Settings(
             @DefaultValue("run") Migrations migrations,

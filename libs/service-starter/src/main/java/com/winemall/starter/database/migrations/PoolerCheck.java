@@ -6,7 +6,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import org.postgresql.PGConnection;
 
-/// Finds a connection pooler in transaction or statement mode, behind which commits are lost
+/// Detects a connection pooler in transaction or statement mode, behind which commits are lost
 /// without an error.
 ///
 /// The JDBC driver prepares COMMIT and ROLLBACK under names that each connection counts from `S_1`.
@@ -22,7 +22,7 @@ final class PoolerCheck {
 
     /// Sends a notification from one connection to the other. It arrives only if the listener keeps
     /// its session between statements. One connection would not do, because a pooler returns the
-    /// notification together with the answer to the statement that sent it.
+    /// notification together with the result of the statement that sent it.
     ///
     /// @throws InvalidSetting if it does not arrive
     static void requireOwnSessions(Connection listener, Connection sender) throws SQLException {

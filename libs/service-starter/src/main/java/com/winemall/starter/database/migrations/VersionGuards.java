@@ -9,14 +9,15 @@ import java.util.stream.Collectors;
 import org.flywaydb.core.api.MigrationInfo;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// Keeps this version from starting on data that only a newer one can handle. A newer schema alone
-/// is fine, because both versions run during a rolling update. The newer version's migrations
-/// describe such data in the table `version_guard` (ADR 68).
+/// Downgrade guard: prevents this version from starting on data that only a newer one can handle. A
+/// newer schema alone is fine, because both versions run during a rolling update. The newer
+/// version's migrations describe such data in the table `version_guard` (ADR 68).
 final class VersionGuards {
 
     private VersionGuards() {}
 
-    /// @throws InvalidSetting that names the data, and the backup that is free of them
+    /// @throws InvalidSetting if such data exists; the message names the data and the backup to
+    ///   restore
     static void requireKnownData(JdbcClient jdbc, List<MigrationInfo> migrations) {
         var unknown =
                 guards(jdbc).stream()

@@ -105,13 +105,11 @@ class ChannelPublisher extends Worker {
                 return;
             } catch (RuntimeException e) {
                 if (!Outage.isCauseOf(e)) {
-                    log.atError().setCause(e).log("notifications not sent; dropped");
+                    log.atError().setCause(e).log("NOTIFY failed; notifications dropped");
                     hasDropped.set(true);
                     return;
                 }
-                log.atWarn()
-                        .addKeyValue("reason", e.getMessage())
-                        .log("notifications not sent; retrying");
+                log.atWarn().addKeyValue("reason", e.getMessage()).log("NOTIFY failed; retrying");
                 Thread.sleep(RETRY_DELAY);
             }
         }

@@ -5,8 +5,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.LongSupplier;
 
-/// Tells from the heartbeats of the other instances when notifications may have been lost. An
-/// instance that falls silent may have died between a commit and its notification.
+/// Uses peer heartbeats to detect that notifications may have been lost. An instance that falls
+/// silent may have died between a commit and its notification.
 final class PeerHeartbeats implements ChannelListener {
 
     static final String CHANNEL = "heartbeat";

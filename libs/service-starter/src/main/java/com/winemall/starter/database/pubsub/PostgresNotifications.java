@@ -20,8 +20,8 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.annotation.Import;
 
-/// Sends notifications, and receives those of all instances on a connection of its own. A service
-/// that has a [ChannelListener] imports this class.
+/// Publishes with PostgreSQL `NOTIFY`, and receives the notifications of all instances on a
+/// dedicated `LISTEN` connection. A service that has a [ChannelListener] imports this class.
 @Import(ChannelPublisher.class)
 public class PostgresNotifications extends Worker {
 
@@ -48,7 +48,7 @@ public class PostgresNotifications extends Worker {
         this(sender, database, listeners, System::nanoTime);
     }
 
-    /// @param nanoTime measures how long other instances have been silent
+    /// @param nanoTime the monotonic clock that measures how long other instances have been silent
     PostgresNotifications(
             ChannelPublisher sender,
             DataSource database,
@@ -62,19 +62,19 @@ public class PostgresNotifications extends Worker {
     }
 
     /// Sends the notifications as part of the current transaction, so that a crash cannot lose
-    /// them. Use it only for rare changes: PostgreSQL commits such transactions one after the
-    /// other, and each waits for the synchronous replica.
+    /// them. Use it only for rare changes: PostgreSQL serialises such commits, and each waits for
+    /// the synchronous replica.
     ///
-    /// @param notifications without line breaks
+    /// @param notifications the payloads, without line breaks
     public void sendWithCommit(String channel, Collection<String> notifications) {
         sender.sendNow(Map.of(channel, notifications));
     }
 
     /// Sends the notifications shortly after the current transaction has committed. They may arrive
-    /// twice, or in another order than that of the commits. If they are lost, all instances call
+    /// twice, or out of commit order. If they are lost, all instances call
     /// [ChannelListener#resync].
     ///
-    /// @param notifications without line breaks
+    /// @param notifications the payloads, without line breaks
     public void sendAfterCommit(String channel, Collection<String> notifications) {
         if (!notifications.isEmpty()) {
             AfterCommit.run(() -> sender.enqueue(channel, notifications));
@@ -129,14 +129,13 @@ public class PostgresNotifications extends Worker {
         }
     }
 
-    /// Waits only for a limited time, so that a database that does not answer cannot block the
-    /// shutdown.
+    /// Uses a timeout, so that an unresponsive database cannot block shutdown.
     @Override
     public void stop() {
         stopWithin(LISTENING.multipliedBy(4));
     }
 
-    /// Runs before the web server takes requests and until it has answered the last one: a request
+    /// Runs before the web server accepts requests and until it has served the last one: a request
     /// may wait for a change made by another instance.
     @Override
     public int getPhase() {

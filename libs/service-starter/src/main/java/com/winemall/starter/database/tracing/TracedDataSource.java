@@ -12,7 +12,7 @@ final class TracedDataSource extends DelegatingDataSource {
 
     private final DataSource traced;
 
-    /// @param traced wraps the same pool and creates a span for each statement
+    /// @param traced a data source that wraps the same pool and creates a span for each statement
     TracedDataSource(DataSource pool, DataSource traced) {
         super(pool);
         this.traced = traced;

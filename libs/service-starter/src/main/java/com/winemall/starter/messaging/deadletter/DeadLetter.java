@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A record that a consumer of this service could not handle.
 ///
-/// @param actions what operators did with it, oldest first
+/// @param actions the operator actions, oldest first
 public record DeadLetter(UUID id, DeadRecord record, Status status, List<Action> actions) {
 
     public enum Status {
@@ -23,7 +23,12 @@ public record DeadLetter(UUID id, DeadRecord record, Status status, List<Action>
         DISCARD
     }
 
-    /// @param reason why the operator discarded it
+    /// An operator action on a dead letter.
+    ///
+    /// @param kind the action type
+    /// @param by the operator who performed the action
+    /// @param at when the action was performed
+    /// @param reason why the operator discarded the message
     /// @param error why the redrive failed
     public record Action(
             @JsonProperty("action") Kind kind,

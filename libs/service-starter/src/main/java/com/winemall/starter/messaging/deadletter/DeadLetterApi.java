@@ -12,11 +12,11 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.service.annotation.GetExchange;
 import org.springframework.web.service.annotation.PostExchange;
 
-/// Each service's part of `/api/dead-letters`.
+/// The internal per-service API behind `/api/dead-letters`.
 
 public interface DeadLetterApi {
 
-    /// Lists the newest letters first.
+    /// Lists the newest dead letters first.
     @GetExchange("/dead-letters")
     PageOf<DeadLetterView> search(
             @RequestParam(required = false) @Nullable String topic,
@@ -24,7 +24,7 @@ public interface DeadLetterApi {
             @RequestParam(required = false) @Nullable String q,
             @Valid Paging paging);
 
-    /// If the consumer fails again, the answer is the waiting dead letter with the new error.
+    /// If the consumer fails again, the response is the waiting dead letter with the new error.
     @PostExchange("/dead-letters/{id}/redrive")
     DeadLetterView redrive(@PathVariable UUID id);
 

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;
 import org.springframework.web.bind.annotation.RestController;
 
-/// The dead letters of this service, for administrators.
+/// The admin endpoints for this service's dead letters.
 @RestController
 class DeadLetterController implements DeadLetterApi {
 

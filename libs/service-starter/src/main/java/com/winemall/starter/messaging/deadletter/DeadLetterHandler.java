@@ -14,7 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.transaction.support.TransactionOperations;
 
-/// What operators do with a dead letter: give it to its consumer again, or close it.
+/// Redrives or discards dead letters on an operator's request.
 final class DeadLetterHandler {
 
     private static final Logger log = LoggerFactory.getLogger(DeadLetterHandler.class);
@@ -38,7 +38,7 @@ final class DeadLetterHandler {
         this.clock = clock;
     }
 
-    /// The consumer's changes, its answers and the dead letter's new status are one transaction, so
+    /// The consumer's changes, its replies and the dead letter's new status are one transaction, so
     /// a crash cannot repeat the redrive. If the consumer fails again, the dead letter keeps
     /// waiting and gets the new error. An outage is thrown and changes nothing.
     ///
@@ -58,7 +58,7 @@ final class DeadLetterHandler {
                     .addKeyValue("deadLetterId", id)
                     .addKeyValue("by", by)
                     .setCause(e)
-                    .log("dead letter failed again");
+                    .log("dead letter redrive failed");
             return transaction.execute(_ -> keep(id, by, DeadRecord.errorOf(e)));
         }
     }
@@ -85,7 +85,7 @@ final class DeadLetterHandler {
         return change(id, Status.DISCARDED, action, _ -> {});
     }
 
-    /// @param work done if the dead letter is still waiting
+    /// @param work the work to run if the dead letter is still waiting
     private Outcome change(UUID id, Status to, Action action, Consumer<DeadLetter> work) {
         return transaction.execute(_ -> {
             var letter = table.lock(id).orElse(null);

@@ -242,7 +242,7 @@ and not exists (select from dead_letter_action
 
     /// Filters; null matches everything.
     ///
-    /// @param q the key, message id or type, or a part of the error or payload
+    /// @param q the key, message ID or type, or a part of the error or payload
     record Search(@Nullable String topic, @Nullable Status status, @Nullable String q) {
 
         /// HTML forms send empty fields as blank strings.

@@ -9,12 +9,21 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// A dead letter as JSON.
+/// A Kafka message that a consumer failed to process.
 ///
+/// @param id the dead letter ID
 /// @param service the service whose consumer failed
-/// @param payload the first characters of the record's value
-/// @param error of the last attempt
-/// @param at when the record became a dead letter
+/// @param topic the source topic
+/// @param consumer the consumer name
+/// @param key the record key
+/// @param messageId the message ID, if known
+/// @param type the message type, if known
+/// @param payload the record value, truncated if long
+/// @param error the error from the last attempt
+/// @param attempts the number of processing attempts
+/// @param at when the record was dead-lettered
+/// @param status the status; `WAITING` until an operator redrives or discards the message
+/// @param actions the operator actions so far
 public record DeadLetterView(
         UUID id,
         String service,

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import org.springframework.web.service.annotation.GetExchange;
 
-/// Each service tells how many dead letters are waiting, for the digest.
+/// Internal per-service API that counts waiting dead letters for the digest.
 @ReadTimeout(seconds = 2)
 public interface WaitingLettersApi {
 

@@ -6,9 +6,12 @@ import java.util.List;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/// Stores messages together with the change that causes them (transactional outbox). Use it for
-/// every message except the answers of a Kafka listener, which the listener produces again when its
-/// poll is redelivered.
+/// The transactional outbox: stores messages in the same transaction as the change that causes
+/// them, and publishes them at least once. Use it for every message except a Kafka listener's
+/// replies, which the listener reproduces on redelivery.
+///
+/// This class is thread-safe. Every method requires an active transaction, and throws Spring's
+/// `IllegalTransactionStateException` without one.
 public class Outbox {
 
     private final OutboxTable table;

@@ -2,14 +2,14 @@ package com.winemall.starter.messaging.outbox;
 
 import java.time.Duration;
 
-/// Times and sizes of the outbox. Tests use smaller ones.
+/// Timeouts and size limits of the outbox. Tests use smaller values.
 ///
-/// @param lease how long a row belongs to the process that took it. Longer than Kafka's
-///   `delivery.timeout.ms`: otherwise a slow message would be sent twice
-/// @param batchMax most messages sent together
-/// @param queueMax most committed messages waiting in memory; further ones wait in the table
-/// @param attemptsMax after so many attempts a row is parked until an operator looks at it; enough
-///   for an outage of the broker over a weekend
+/// @param lease the row lease duration, which must exceed Kafka's `delivery.timeout.ms` or a slow
+///   message would be sent twice
+/// @param batchMax the maximum number of messages per batch
+/// @param queueMax the capacity of the in-memory queue; further messages wait in the table
+/// @param attemptsMax the number of attempts before a row is parked for an operator; enough for a
+///   weekend-long broker outage
 record OutboxLimits(Duration lease, int batchMax, int queueMax, int attemptsMax) {
 
     static final OutboxLimits DEFAULT =

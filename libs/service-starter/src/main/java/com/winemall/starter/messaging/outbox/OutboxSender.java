@@ -18,9 +18,9 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Sends committed rows in batches: rows that are committed while one batch is being sent form the
-/// next. Rows that were sent are deleted a little later, many at a time; until then their lease
-/// keeps other instances from sending them again.
+/// The message relay of the transactional outbox. Rows that are committed while one batch is being
+/// published form the next batch. Rows that were sent are deleted a little later, many at a time;
+/// until then their lease keeps other instances from sending them again.
 final class OutboxSender extends Worker {
 
     private static final Logger log = LoggerFactory.getLogger(OutboxSender.class);
@@ -36,7 +36,7 @@ final class OutboxSender extends Worker {
     private final BlockingQueue<OutboxRow> committed;
     private final BlockingQueue<Long> held;
 
-    /// The ids of the rows that are queued, being sent or waiting for their deletion.
+    /// The IDs of the rows that are queued, being sent or waiting for their deletion.
     private final Set<Long> inFlight = ConcurrentHashMap.newKeySet();
 
     /// Used by the sender's thread only.
@@ -55,7 +55,7 @@ final class OutboxSender extends Worker {
         this.held = new ArrayBlockingQueue<>(limits.queueMax());
     }
 
-    /// Takes rows whose transaction is committed. If the queue is full, a row stays in the table
+    /// Enqueues rows whose transaction is committed. If the queue is full, a row stays in the table
     /// until its lease expires and [#sweep()] sends it.
     void offer(List<OutboxRow> rows) {
         for (var row : rows) {
@@ -66,8 +66,8 @@ final class OutboxSender extends Worker {
         }
     }
 
-    /// Takes committed rows that wait for the end of a [rush][RushDetector]. If the queue is full,
-    /// a row waits until its lease expires.
+    /// Enqueues committed rows that wait for the end of a [rush][RushDetector]. If the queue is
+    /// full, a row waits until its lease expires.
     void hold(List<Long> rowIds) {
         rowIds.forEach(held::offer);
     }
@@ -89,7 +89,7 @@ final class OutboxSender extends Worker {
         if (!rows.isEmpty()) {
             log.atInfo()
                     .addKeyValue("rows", rows.size())
-                    .log("sending messages that waited in the outbox");
+                    .log("publishing transactional outbox backlog");
             send(rows, table::delete);
         }
         return rows.size();
@@ -121,7 +121,7 @@ final class OutboxSender extends Worker {
                 log.atWarn()
                         .addKeyValue("rows", batch.size())
                         .setCause(e)
-                        .log("messages not sent; will be retried");
+                        .log("outbox publish failed; will retry");
                 if (!isRunning()) {
                     return;
                 }

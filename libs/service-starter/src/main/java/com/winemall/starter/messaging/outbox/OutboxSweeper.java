@@ -8,8 +8,8 @@ import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Sends messages that a crash, an outage or a [rush][RushDetector] left in the outbox, and
-/// measures how many wait.
+/// The polling publisher of the transactional outbox: sends messages left behind by a crash, an
+/// outage or a [rush][RushDetector], and measures the backlog.
 class OutboxSweeper implements PollingJob {
 
     private static final Logger log = LoggerFactory.getLogger(OutboxSweeper.class);

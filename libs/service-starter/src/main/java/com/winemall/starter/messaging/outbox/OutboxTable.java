@@ -23,8 +23,8 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/// The table `outbox`. Leases have the time of the database. `created_at` has the time of the
-/// service's clock, because it becomes the `ce_time` of a message that is sent later.
+/// The table `outbox`. Leases use the database clock. `created_at` uses the service clock, because
+/// it becomes the `ce_time` of a message that is sent later.
 final class OutboxTable {
 
     private final JdbcClient jdbc;
@@ -46,7 +46,7 @@ final class OutboxTable {
 
     /// Stores messages that no instance sends until they are released, or the time is over.
     ///
-    /// @return the ids of their rows
+    /// @return the IDs of their rows
     List<Long> insertHeld(List<Outgoing> messages, Duration time) {
         return insert(messages, time).stream().map(OutboxRow::id).toList();
     }
@@ -113,8 +113,8 @@ final class OutboxTable {
                 .update();
     }
 
-    /// Leases rows whose lease has expired. Counts the attempt before it is made, so that a message
-    /// that kills its sender is not tried forever.
+    /// Leases rows whose lease has expired. Counts the attempt before it is made, so that a poison
+    /// message that crashes the sender is not retried forever.
     List<OutboxRow> leaseAbandoned(int rowsMax) {
         return jdbc.sql(
                         """
@@ -200,6 +200,6 @@ final class OutboxTable {
                         row.getBytes("payload")));
     }
 
-    /// @param parked rows that are not tried any more, until an operator looks at them
+    /// @param parked the number of rows that have exhausted their retries and need an operator
     record Depth(long waiting, long parked, Duration oldestAge) {}
 }

@@ -10,14 +10,16 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Tells a slow reply from a lost one (ADR 108). No message that was sent before the watermark is
-/// still in flight, and neither is its reply. A resend timer therefore compares its due times with
-/// the watermark instead of the clock.
+/// A low watermark that distinguishes a slow reply from a lost one (ADR 108). No message that was
+/// sent before the watermark is still in flight, and neither is its reply. A resend timer therefore
+/// compares its due times with the watermark instead of the clock.
 ///
 /// A pass follows the route of a message: it notes the backlog of the first hop, waits until that
 /// is drained, and goes on to the next hop. After the last hop, the start of the pass becomes the
 /// watermark. This is sound because a consumer commits an offset only after it has sent its
 /// replies.
+///
+/// This class is thread-safe.
 public final class ResendWatermark {
 
     private static final Logger log = LoggerFactory.getLogger(ResendWatermark.class);

@@ -47,7 +47,8 @@ public final class ResendWatermarkFactory implements DisposableBean {
         this.clock = clock;
     }
 
-    /// @param consumers in the order in which a message and its reply reach them
+    /// @param consumers the consumer groups, in the order in which a message and its reply reach
+    ///   them
     public ResendWatermark along(List<SagaConsumer> consumers) {
         var topics = consumers.stream().map(SagaConsumer::topic).toList();
         List<Hop> route = new ArrayList<>();

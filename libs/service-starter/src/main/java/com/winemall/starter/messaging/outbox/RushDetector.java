@@ -2,12 +2,12 @@ package com.winemall.starter.messaging.outbox;
 
 import java.time.Duration;
 
-/// Tracks whether this instance is busy with a crowd. During a rush, messages that only lead to
-/// mails are held back ([Outbox#addAfterRush]), because handling them would take processor time
-/// from customers who still wait for an answer or to pay. Sagas never wait for it.
+/// Detects a traffic spike (a rush) on this instance. During a rush, messages that only trigger
+/// emails are deferred ([Outbox#addAfterRush]), which leaves the CPU to customers who are waiting
+/// for a response or to pay. Saga messages are never deferred. This class is thread-safe.
 public final class RushDetector {
 
-    /// At least this many entries or admissions at once count as a crowd.
+    /// The number of concurrent entries or admissions that counts as a spike.
     private static final int CROWD = 16;
 
     /// The longest that anything waits for the end of a rush.
@@ -16,9 +16,9 @@ public final class RushDetector {
     private long beginNanos = System.nanoTime();
     private long endNanos = beginNanos;
 
-    /// Begins or prolongs a rush if this many people are being served together.
+    /// Starts or extends a rush if enough customers are being served concurrently.
     ///
-    /// @param lasting how long the rush goes on if no other crowd follows
+    /// @param lasting the duration of the rush if no further spike follows
     public synchronized void observe(long people, Duration lasting) {
         long now = System.nanoTime();
         if (people >= CROWD) {
@@ -27,7 +27,7 @@ public final class RushDetector {
         }
     }
 
-    /// A crowd that stays for longer than [#DELAY_MAX] is the shop's normal load, and no rush.
+    /// A spike that lasts longer than [#DELAY_MAX] counts as normal load.
     public synchronized boolean isOn() {
         long now = System.nanoTime();
         return now - endNanos < 0 && now - beginNanos < DELAY_MAX.toNanos();

@@ -27,8 +27,8 @@ public final class AdultCheckInterceptor implements HandlerInterceptor {
         this.forOrdering = forOrdering;
     }
 
-    /// Returns whether a customer's request for this path needs a proof of age while the adult
-    /// check is `ACCESS`.
+    /// Returns whether a customer's request for this path needs proof of age while the adult check
+    /// is `ACCESS`.
     public static boolean guardsCatalogueAt(String path) {
         return Stream.of(CATALOGUE).anyMatch(pattern -> new AntPathMatcher().match(pattern, path));
     }

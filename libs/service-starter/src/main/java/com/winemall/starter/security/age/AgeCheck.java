@@ -6,8 +6,8 @@ import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
 import java.util.function.Supplier;
 
-/// Decides what needs a proof of age. Each method that requires it throws a [ProblemException] with
-/// the code `ADULT_CHECK_REQUIRED`.
+/// Enforces age verification. A failed check throws a [ProblemException] with the code
+/// `ADULT_CHECK_REQUIRED`.
 public record AgeCheck(Supplier<AdultsOnly> adultCheck) {
 
     private static final String ADVICE = "Identify yourself, then refresh your access token";

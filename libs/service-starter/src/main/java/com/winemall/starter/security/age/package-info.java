@@ -1,4 +1,4 @@
-/// Refuses callers without a proof of age, where the merchant demands one.
+/// Age verification: rejects unverified callers where the merchant requires it.
 @NullMarked
 package com.winemall.starter.security.age;
 

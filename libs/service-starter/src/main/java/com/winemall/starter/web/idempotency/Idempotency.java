@@ -15,7 +15,8 @@ import org.springframework.http.ResponseEntity;
 import org.springframework.transaction.support.TransactionOperations;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Implements the header `Idempotency-Key` for requests that create something.
+/// Makes create requests idempotent through the `Idempotency-Key` header. This class is
+/// thread-safe.
 public class Idempotency {
 
     private static final String ANONYMOUS = "anybody";
@@ -30,12 +31,15 @@ public class Idempotency {
         this.json = json;
     }
 
-    /// Runs the creation once for each key, and stores its answer in the same transaction. A
-    /// repeated request gets the stored answer. Without a key the creation always runs.
+    /// Runs the creation once for each key, and stores its response in the same transaction. A
+    /// retry replays the stored response. Without a key the creation always runs.
     ///
-    /// @param caller null if the path needs no token
+    /// @param caller the caller; null on a public endpoint
     /// @param body the parsed body, so that white space does not matter
-    /// @param creation runs in a transaction; nothing is stored if it throws
+    /// @param creation the operation, which runs in a transaction; nothing is stored if it throws
+    /// @throws ProblemException `REQUEST_IN_PROGRESS` if a concurrent request holds the key, or
+    ///   `IDEMPOTENCY_KEY_REUSED` if the key belongs to a different request or its response was
+    ///   erased
     public ResponseEntity<?> once(
             @Nullable Caller caller,
             HttpServletRequest request,
@@ -49,7 +53,7 @@ public class Idempotency {
         return transaction.execute(_ -> answerOnce(key, fingerprint, creation));
     }
 
-    /// @return null if the request has no key
+    /// @return the key, or null if the request has none
     /// @throws ProblemException if the key is empty or too long
     public @Nullable IdempotencyKey keyOf(@Nullable Caller caller, HttpServletRequest request) {
         var value = request.getHeader(IdempotencyKey.HEADER);
@@ -60,7 +64,7 @@ public class Idempotency {
         return new IdempotencyKey(caller == null ? ANONYMOUS : caller.id().toString(), value);
     }
 
-    /// A hash of method, path and body, to recognise a key that is used for another request.
+    /// Hashes the method, path and body, to detect a key that is reused for a different request.
     public byte[] fingerprint(HttpServletRequest request, Object body) {
         return fingerprint(request.getMethod(), request.getRequestURI(), body);
     }

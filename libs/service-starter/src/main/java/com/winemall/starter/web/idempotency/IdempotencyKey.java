@@ -2,10 +2,10 @@ package com.winemall.starter.web.idempotency;
 
 import com.winemall.starter.web.ProblemException;
 
-/// An idempotency key of one caller.
+/// An idempotency key, scoped to one caller.
 ///
-/// @param person id of the caller; two callers may use the same value
-/// @param value of the header `Idempotency-Key`
+/// @param person the caller ID; two callers may use the same value
+/// @param value the value of the header `Idempotency-Key`
 public record IdempotencyKey(String person, String value) {
 
     public static final String HEADER = "Idempotency-Key";

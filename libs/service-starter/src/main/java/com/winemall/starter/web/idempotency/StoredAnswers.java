@@ -54,7 +54,7 @@ public class StoredAnswers implements RetentionPolicyProvider {
         return findAll(List.of(key)).stream().findAny();
     }
 
-    /// Keys without an answer are left out.
+    /// Omits keys that have no stored response.
     public List<StoredAnswer> findAll(Collection<IdempotencyKey> keys) {
         if (keys.isEmpty()) {
             return List.of();
@@ -77,8 +77,8 @@ public class StoredAnswers implements RetentionPolicyProvider {
                 .list();
     }
 
-    /// Stores the answers in the transaction that creates what they describe. Keys that already
-    /// have an answer are skipped.
+    /// Stores the responses in the transaction that creates what they describe. Keys that already
+    /// have a response are skipped.
     ///
     /// @return the keys that were new
     @Transactional(propagation = Propagation.MANDATORY)
@@ -110,8 +110,8 @@ public class StoredAnswers implements RetentionPolicyProvider {
                         .list());
     }
 
-    /// Removes answers that [#addNew] stored in this transaction, for requests that were refused:
-    /// the same request may succeed later.
+    /// Removes responses that [#addNew] stored in this transaction, for requests that were
+    /// rejected: the same request may succeed later.
     @Transactional(propagation = Propagation.MANDATORY)
     public void remove(Collection<IdempotencyKey> keys) {
         if (keys.isEmpty()) {

@@ -17,6 +17,6 @@ import java.lang.annotation.Target;
 @Parameter(
         name = IdempotencyKey.HEADER,
         in = ParameterIn.HEADER,
-        description = "A repeated request with the same key has no second effect.",
+        description = "A unique key that makes the request safe to retry.",
         schema = @Schema(type = "string", minLength = 1, maxLength = IdempotencyKey.LENGTH_MAX))
 public @interface TakesIdempotencyKey {}

@@ -1,4 +1,4 @@
-/// Idempotency keys: a request that is sent twice creates once and gets the same answer twice.
+/// Idempotency keys: a retried request takes effect once and gets the original response.
 @NullMarked
 package com.winemall.starter.web.idempotency;
 

@@ -18,9 +18,9 @@ import javax.imageio.stream.MemoryCacheImageInputStream;
 import javax.imageio.stream.MemoryCacheImageOutputStream;
 import org.springframework.http.MediaType;
 
-/// A picture that the merchant has uploaded, as customers get it.
+/// An uploaded image, as it is served to customers.
 ///
-/// @param type `image/jpeg` or `image/png`
+/// @param type the media type: `image/jpeg` or `image/png`
 @SuppressWarnings("ArrayRecordComponent") // isSameAs compares the content
 public record Photo(String type, byte[] content) {
 
@@ -72,7 +72,7 @@ public record Photo(String type, byte[] content) {
                 reader.dispose();
             }
         } catch (IOException | IllegalArgumentException | CMMException e) {
-            // The unchecked ones come from a colour profile that does not fit the picture.
+            // The unchecked exceptions come from a colour profile that does not fit the picture.
             throw unreadable("The file is damaged, or has colours for printing (CMYK)");
         }
     }
@@ -82,7 +82,8 @@ public record Photo(String type, byte[] content) {
         if (!type.equals(MediaType.IMAGE_JPEG_VALUE) && !type.equals(MediaType.IMAGE_PNG_VALUE)) {
             throw unreadable("Send a JPEG or PNG file");
         }
-        // The size is read from the header, before any memory is allocated for the pixels.
+        // The size is read from the header, before any memory is allocated for the pixels, to stop
+        // decompression bombs.
         if ((long) reader.getWidth(0) * reader.getHeight(0) > pixelsMax) {
             throw unreadable("A photo may have at most " + pixelsMax + " pixels");
         }

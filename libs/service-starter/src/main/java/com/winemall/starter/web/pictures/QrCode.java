@@ -15,7 +15,7 @@ import java.util.Base64;
 import javax.imageio.ImageIO;
 import javax.imageio.stream.MemoryCacheImageOutputStream;
 
-/// A QR code with the error correction M, which payment codes demand. A service that draws one
+/// A QR code with error correction level M, which payment codes require. A service that draws one
 /// needs ZXing in its pom.
 public final class QrCode {
 
@@ -61,7 +61,7 @@ public final class QrCode {
                 + Base64.getEncoder().encodeToString(svg.getBytes(UTF_8));
     }
 
-    /// Returns a PNG, for a mail, because many mail programs show no SVG.
+    /// Returns a PNG for emails, because many email clients do not render SVG.
     public byte[] png() {
         int pixels = size() * PIXELS_PER_MODULE;
         var image = new BufferedImage(pixels, pixels, BufferedImage.TYPE_BYTE_BINARY);

@@ -1,4 +1,4 @@
-/// Checks the pictures that the merchant uploads, and removes their metadata. Draws QR codes.
+/// Validates uploaded images, strips their metadata, and renders QR codes.
 @NullMarked
 package com.winemall.starter.web.pictures;
 

@@ -9,16 +9,16 @@ import org.jspecify.annotations.Nullable;
 
 /// A refund by staff.
 ///
-/// @param lines to take back; may be empty
-/// @param amount in minor units; null for what the lines cost
-/// @param reason for colleagues
-/// @param message for the customer
-/// @param restock whether the units are sold again
-/// @param amountFor whose price is lowered by the part of the amount that is not for the lines
-/// @param besideWithdrawals true if the lines are other units than those that the customer is
-///   giving back
-/// @param returnReason for all lines. If it is null, units that are given back have the reason that
-///   the customer has stated, and the others are the shop's fault
+/// @param lines the lines to refund; may be empty
+/// @param amount the refund in minor units; null for the cost of the lines
+/// @param reason the internal reason, for staff
+/// @param message the message for the customer
+/// @param restock whether to restock the units
+/// @param amountFor the item whose price is reduced by any amount beyond the lines
+/// @param besideWithdrawals whether the lines are in addition to the units that the customer is
+///   returning
+/// @param returnReason the reason for all lines. If null, returned units keep the customer's
+///   reason, and the others are the shop's fault
 public record AdjustOrder(
         List<OrderLine> lines,
         @Nullable Long amount,
@@ -33,7 +33,7 @@ public record AdjustOrder(
         lines = List.copyOf(lines);
     }
 
-    /// Creates a refund that names no wine for its amount, and includes units that are given back.
+    /// Creates a refund whose amount is tied to no wine, and which includes units being returned.
     public AdjustOrder(
             List<OrderLine> lines,
             @Nullable Long amount,

@@ -7,21 +7,20 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The lines or the money that one request took out of an order.
+/// A partial cancellation or refund: the lines or money that one request removed from an order.
 ///
-/// @param id also the id of its refund
+/// @param id the adjustment ID, which is also its refund's ID
 /// @param orderVersion the order's version after the adjustment
 /// @param removed units at their full price. A line without units stands for units that were
 ///   written off before, and are for sale again
 /// @param before the order's bill before the adjustment
-/// @param after has no units if the order has ended
-/// @param amount to be refunded, in minor units; 0 if the order was not paid yet
-/// @param retained what the removed units and their delivery had cost and is not refunded, in minor
-///   units
-/// @param repriced by how much the rest became dearer, in minor units
-/// @param reason only staff read it
-/// @param message what staff wrote for the customer
-/// @param stockSettledAt when product-service had taken the removed units back
+/// @param after the bill after the adjustment; without units if the order has ended
+/// @param amount the refund, in minor units; 0 if the order was unpaid
+/// @param retained the unrefunded cost of the removed units and their delivery, in minor units
+/// @param repriced the price increase of the remaining units, in minor units
+/// @param reason the internal reason, for staff
+/// @param message the message for the customer
+/// @param stockSettledAt when product-service confirmed the stock change
 /// @param dueAt when [AdjustmentRules#handleDue] is called next
 public record Adjustment(
         AdjustmentId id,

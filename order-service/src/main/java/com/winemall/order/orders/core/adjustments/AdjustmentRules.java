@@ -26,16 +26,17 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Cancels or refunds a part of an order. If nothing is left of an order that was not sent, it is
-/// cancelled as a whole.
+/// The rules for partial cancellations and refunds. An unshipped order with nothing left is
+/// cancelled entirely.
+///
+/// Not thread-safe. Use it only in the transaction that holds the order lock.
 public record AdjustmentRules(Order order, OrderBatch batch) {
 
     private static final String IN_DOUBT =
             "The shop is checking the records of this order. No part of it can be refunded until that is done";
 
-    /// Cancels lines of an order that was not sent. What was paid for them is refunded. If the
-    /// customer cancels, the rest has to reach the minimums of its offer, of its coupon and of free
-    /// delivery again.
+    /// Cancels and refunds lines of an unshipped order. If the customer cancels, the minimums for
+    /// the offer, the coupon and free delivery are rechecked against the remainder.
     public Outcome cancel(List<OrderLine> lines, Order.Cancellation why) {
         if (wereRemoved(lines) || order.status() == OrderStatus.CANCELLED) {
             return new Outcome.Settled(order);
@@ -82,8 +83,8 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
         return reduce(split, true, difference, why.note(), why.message());
     }
 
-    /// Returns whether all of these lines were removed before. This recognises a repeated request
-    /// that has no idempotency key.
+    /// Returns whether all these lines are already removed, which detects a retry that has no
+    /// idempotency key.
     private boolean wereRemoved(List<OrderLine> lines) {
         return lines.stream()
                 .allMatch(wanted ->
@@ -93,8 +94,8 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
                                                 && line.quantity() == 0));
     }
 
-    /// Refunds lines, an amount, or both, also after the order was sent. Units that the customer is
-    /// giving back are refunded first, so that their receipt does not refund them again.
+    /// Refunds lines, an amount or both, even after shipping. Units with an open return are
+    /// refunded first, so that receiving them does not cause a double refund.
     public Outcome refund(AdjustOrder wanted) {
         return whyNotRefundable().orElseGet(() -> refundDespiteHold(wanted));
     }
@@ -144,7 +145,7 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
         return (isInFull ? inFull : worth).refunding(amount, wanted.amountFor());
     }
 
-    /// Refunds units that the customer has given back.
+    /// Refunds units that the customer has returned.
     @Internal
     public Outcome refundReturned(
             OrderLine units, ReturnReason reason, Withdrawal.Receipt receipt) {
@@ -168,7 +169,7 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
         return reduce(split, receipt.restock(), difference, "withdrawal", receipt.message());
     }
 
-    /// Puts units on sale again that were refunded, and thus written off, before they came back.
+    /// Restocks units that were refunded, and therefore written off, before they arrived.
     @Internal
     public void restock(OrderLine units) {
         var line = order.bill().lineOf(units.productId());
@@ -191,8 +192,8 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
                         null));
     }
 
-    /// Tells what the customer would pay or get back after cancelling these units, or after giving
-    /// them back besides those that were announced before. It changes nothing.
+    /// Previews what the customer would pay or be refunded after cancelling these units, or
+    /// returning them in addition to any open returns. Has no side effects.
     ///
     /// @return empty if the order does not have these units
     public Optional<Quote> quoteForCustomer(List<OrderLine> lines, ReturnReason reason) {
@@ -211,7 +212,7 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
                 .map(it -> BillChange.without(it.after(), order.id(), lines, byCustomer).quote());
     }
 
-    /// Tells what [#refund] would refund for these units. It changes nothing.
+    /// Previews what [#refund] would refund for these units. Has no side effects.
     ///
     /// @return empty if the order does not have these units
     public Optional<Quote> quoteForStaff(
@@ -243,7 +244,7 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
         return besideWithdrawals ? List.of() : withdrawals().announcedAmong(split.removedUnits());
     }
 
-    /// @param reason as [AdjustOrder#returnReason]
+    /// @param reason the return reason, as in [AdjustOrder#returnReason]
     private BillChange without(
             LineSplit split, List<Withdrawal> withdrawn, @Nullable ReturnReason reason) {
         var units = split.removedUnits();
@@ -328,8 +329,7 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
         }
     }
 
-    /// Publishes the adjustment, and schedules a repetition for as long as its stock is not
-    /// settled.
+    /// Publishes the adjustment, and schedules a retry until its stock is settled.
     private void askForStock(Adjustment adjustment) {
         boolean isSettled = adjustment.isStockSettled();
         batch.adjustments.put(
@@ -348,8 +348,8 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
         }
     }
 
-    /// Marks the stock of all adjustments up to this version as settled. The event of an adjustment
-    /// states all that the order has left, so the answer to it also settles earlier adjustments.
+    /// Settles the stock of all adjustments up to this version. Each event states the order's full
+    /// remaining quantities, so its reply is a cumulative acknowledgement.
     @Internal
     public void stockSettled(long orderVersion) {
         boolean wasSettled = isStockSettled();

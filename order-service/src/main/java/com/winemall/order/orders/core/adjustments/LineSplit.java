@@ -13,7 +13,7 @@ import java.util.Optional;
 /// The lines of an order, split into the removed units and the rest. It only counts units, and
 /// `Box` prices them.
 ///
-/// @param rest has all lines of the order, some with a quantity of 0
+/// @param rest all order lines with their remaining quantities, which may be 0
 @Internal
 public record LineSplit(List<LineItem> removed, List<LineItem> rest) {
 

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /// What an order owes, in minor units. [Box] computes it.
 ///
-/// @param bill has no units if the order has ended
-/// @param deducted what staff have kept back from refunds
+/// @param bill the bill; without units if the order has ended
+/// @param deducted the amount that staff withheld from refunds
 public record AmountOwed(Bill bill, long deducted) {
 
     private static final BigDecimal HUNDRED = BigDecimal.valueOf(100);
@@ -37,7 +37,7 @@ public record AmountOwed(Bill bill, long deducted) {
         return bill.total() + deducted;
     }
 
-    /// @param percent of the net price; null counts as 0
+    /// @param percent the VAT rate, as a percentage of the net price; null counts as 0
     public static long vatIn(long gross, @Nullable BigDecimal percent) {
         return percent == null
                 ? 0

@@ -9,7 +9,7 @@ import java.util.Objects;
 
 /// What an order costs, in minor units.
 ///
-/// @param lines names and prices are known once stock is reserved; until then the amounts are 0
+/// @param lines the order lines. Until stock is reserved, they have no names and the amounts are 0
 public record Bill(List<LineItem> lines, long subtotal, long discount, long deliveryCost) {
 
     public Bill {

@@ -9,13 +9,13 @@ import java.util.Optional;
 
 /// A change of one order, as what its box owes before and after it. Amounts are in minor units.
 ///
-/// @param discountLost by how much the kept wines cost more than if the change were the shop's
+/// @param discountLost the extra cost of the kept wines, compared with a change that is the shop's
 ///   fault
-/// @param granted what staff refund beyond the worth of the removed units
+/// @param granted the amount that staff refund beyond the value of the removed units
 @Internal
 public record BillChange(OrderId id, Box before, Box after, long discountLost, long granted) {
 
-    /// @param byCustomer those of the units that the customer gives up; the others are the shop's
+    /// @param byCustomer the units removed by the customer's choice; the others are the shop's
     ///   fault
     public static BillChange without(
             Box before, OrderId id, List<OrderLine> units, List<OrderLine> byCustomer) {
@@ -30,9 +30,8 @@ public record BillChange(OrderId id, Box before, Box after, long discountLost, l
         return new BillChange(id, before, after, Math.max(0, lost), 0);
     }
 
-    /// Returns the difference if staff refund another amount. What they refund less is a deduction.
-    /// What they refund more is goodwill, and beyond the order's total it returns earlier
-    /// deductions.
+    /// Returns the change when staff override the refund amount. A lower amount is a deduction. A
+    /// higher one is goodwill, and beyond the order total it reverses earlier deductions.
     ///
     /// @return empty if the amount is for a wine or for the delivery, and that costs less
     public Optional<BillChange> refunding(long wanted, AmountFor subject) {
@@ -82,7 +81,7 @@ public record BillChange(OrderId id, Box before, Box after, long discountLost, l
         return after.member(id).basis().deducted() - before.member(id).basis().deducted();
     }
 
-    /// Returns by how much the rest has become dearer, as far as staff have not made up for it.
+    /// Returns the price increase of the remaining units, less any part that staff have waived.
     long repriced() {
         return Math.max(0, discountLost + deliveryCostAdded() - granted);
     }

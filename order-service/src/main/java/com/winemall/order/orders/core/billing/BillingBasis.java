@@ -5,16 +5,16 @@ import com.winemall.contracts.ProductId;
 import com.winemall.order.orders.core.adjustments.AdjustOrder.AmountFor;
 import java.util.List;
 
-/// The facts from which [Box] computes what an order owes. They are sums, and so do not tell in
-/// which sequence things happened. All amounts are in minor units.
+/// The inputs from which [Box] computes what an order owes. They are sums, so they are independent
+/// of event order. Amounts are in minor units.
 ///
-/// @param couponMinimum 0 if the order has no coupon with a minimum
+/// @param couponMinimum the coupon's minimum subtotal; 0 if there is none
 /// @param couponLapsed whether the coupon was returned, because the order lost all of its discount
 /// @param sent whether the order's delivery rate applies
-/// @param lines in the sequence of the bill's lines. They are not stored before the bill changes
-/// @param goodwill what staff have refunded as amounts for the whole order
-/// @param deliveryGoodwill what staff have refunded of the delivery
-/// @param deducted what staff have kept back from refunds
+/// @param lines the inputs per line, in bill order. They are stored only once the bill changes
+/// @param goodwill the goodwill refunds for the whole order
+/// @param deliveryGoodwill the goodwill refunds for delivery
+/// @param deducted the amount that staff withheld from refunds
 public record BillingBasis(
         long couponMinimum,
         boolean couponLapsed,
@@ -44,7 +44,7 @@ public record BillingBasis(
                 : this;
     }
 
-    /// @param byCustomer those of the units that the customer gives up; the others are the shop's
+    /// @param byCustomer the units removed by the customer's choice; the others are the shop's
     ///   fault
     BillingBasis without(List<OrderLine> units, List<OrderLine> byCustomer, boolean isPaid) {
         return with(
@@ -68,7 +68,7 @@ public record BillingBasis(
         };
     }
 
-    /// @param amount negative if staff refund what they had kept back
+    /// @param amount the deduction in minor units; negative to reverse an earlier one
     BillingBasis plusDeduction(long amount) {
         return plus(0, 0, amount);
     }
@@ -122,10 +122,10 @@ public record BillingBasis(
 
     /// What has become of the units of one wine.
     ///
-    /// @param couponShare of all ordered units
+    /// @param couponShare the coupon discount on all ordered units, in minor units
     /// @param shopsFault the units that have left the order through no choice of the customer
     /// @param refunded the units that have left the order since the payment
-    /// @param givenUp those of the refunded units that the customer chose to give up
+    /// @param givenUp the refunded units that were removed by the customer's choice
     /// @param goodwill what staff have refunded as amounts for this wine
     public record Line(
             ProductId productId,

@@ -11,7 +11,9 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Stores what [Box] has computed, and refunds each order what it owes less than before.
+/// Stores the bills that [Box] computes, and refunds each order any decrease.
+///
+/// Not thread-safe. Use it only in the transaction that holds the order lock.
 @Internal
 public record BillingRules(Order order, OrderBatch batch) {
 
@@ -21,7 +23,7 @@ public record BillingRules(Order order, OrderBatch batch) {
                 Stream.concat(Stream.of(order), batch.othersInBoxOf(order).stream()).toList());
     }
 
-    /// Is called when the order has joined a box, and when its payment has succeeded or failed.
+    /// Called when the order joins a box, and when its payment succeeds or fails.
     public void repriceBox() {
         if (order.handover().boxId() != null) {
             var before = box();
@@ -31,8 +33,8 @@ public record BillingRules(Order order, OrderBatch batch) {
         }
     }
 
-    /// Is called before the order ends. It keeps its bill, and its last refund returns all its
-    /// money. Only its customer's request can leave a part for the delivery of the rest of its box.
+    /// Called before the order ends. It keeps its bill and is refunded in full, except that a
+    /// customer's own cancellation may retain the delivery cost for the rest of its box.
     public void orderEnds(boolean isCustomersChoice) {
         if (!order.status().isPaid()) {
             return;

@@ -8,8 +8,8 @@ import com.winemall.order.orders.core.OrderState;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What an order keeps beside its [Bill]: the facts from which that is computed, and what has
-/// become of its units.
+/// A view of an order's billing data: the inputs to its [Bill], and what happened to its units. Not
+/// thread-safe.
 public final class BillingState {
 
     private final Order order;
@@ -80,7 +80,7 @@ public final class BillingState {
         order.revision().edit().basis = next;
     }
 
-    /// Is called when product-service has taken back all units that the order has given up.
+    /// Called once product-service has settled all units removed from the order.
     @Internal
     public void countUnitsKept() {
         order.revision().edit(Change.INTERNAL).unitsKept =

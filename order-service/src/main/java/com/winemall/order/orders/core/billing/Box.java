@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 /// I/O. Amounts are in minor units.
 ///
 /// @param first the order with which the box began
-/// @param rate of that order
-/// @param members if the delivery becomes cheaper, the last one is refunded first
+/// @param rate that order's delivery rate
+/// @param members the orders in the box. If delivery becomes cheaper, the last is refunded first
 @Internal
 public record Box(OrderId first, DeliveryRate rate, List<BoxMember> members) {
 

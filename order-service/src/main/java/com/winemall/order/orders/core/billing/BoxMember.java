@@ -10,9 +10,9 @@ import java.util.stream.IntStream;
 
 /// An order as [Box] sees it, and the price of its wines. Amounts are in minor units.
 ///
-/// @param bill the last one that was computed. A paid order cannot owe more than its total
-/// @param price of the wines before the goodwill for the whole order. It may take a search, and is
-///   therefore computed once for a basis
+/// @param bill the last computed bill. A paid order cannot owe more than its total
+/// @param price the price of the wines before order-level goodwill. It may need a search, so it is
+///   computed once per basis
 @Internal
 public record BoxMember(OrderId id, Stage stage, BillingBasis basis, Bill bill, long price) {
 
@@ -43,7 +43,7 @@ public record BoxMember(OrderId id, Stage stage, BillingBasis basis, Bill bill, 
         return new BoxMember(id, stage, basis, next, price);
     }
 
-    /// @param byCustomer those of the units that the customer gives up
+    /// @param byCustomer the units removed by the customer's choice
     BoxMember without(List<OrderLine> units, List<OrderLine> byCustomer) {
         return with(basis.without(units, byCustomer, isPaid()));
     }

@@ -6,14 +6,13 @@ import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.ToLongFunction;
 
-/// Splits a discount among lines in proportion to their prices. The shares add up to the discount
-/// exactly, and the same lines always get the same shares.
+/// Prorates a discount across lines by price. The split is deterministic, and the shares sum
+/// exactly to the discount.
 final class DiscountShares {
 
     private DiscountShares() {}
 
-    /// @param discount in minor units, at most the price of all lines; added to what the lines have
-    ///   already
+    /// @param discount the additional discount in minor units, at most the price of all lines
     static List<LineItem> add(List<LineItem> lines, long discount) {
         return split(lines, discount, LineItem::price, LineItem::plusCouponShare);
     }

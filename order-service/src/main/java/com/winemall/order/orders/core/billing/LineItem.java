@@ -10,13 +10,13 @@ import com.winemall.contracts.Units;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// A wine of an order.
+/// An order line.
 ///
-/// @param title absent until stock is reserved
-/// @param unitPrice in minor units; until stock is reserved 0, or the agreed price
-/// @param quantity 0 if the line was cancelled or refunded
-/// @param shownPrice that the customer was shown before ordering, for one unit; if the unit price
-///   is higher, the customer is told
+/// @param title the wine's name; absent until stock is reserved
+/// @param unitPrice the unit price in minor units; 0 or the agreed price until stock is reserved
+/// @param quantity the number of units; 0 if the line was cancelled or refunded
+/// @param shownPrice the unit price shown before ordering, in minor units. The customer is notified
+///   if the actual price is higher
 /// @param discount its share of the coupon's discount, plus its goodwill, in minor units
 /// @param writtenOff units that were removed from the order and do not go back into the stock
 /// @param packSize the bottles in one unit; absent for single bottles, and until stock is reserved
@@ -78,12 +78,12 @@ public record LineItem(
         return shownPrice != null && unitPrice > shownPrice;
     }
 
-    /// In minor units, before the discount.
+    /// Returns the line total before the discount, in minor units.
     public long amount() {
         return Math.multiplyExact(unitPrice, quantity);
     }
 
-    /// In minor units, after the discount.
+    /// Returns the line total after the discount, in minor units.
     public long price() {
         return amount() - discount;
     }
@@ -115,12 +115,12 @@ public record LineItem(
         return with(quantity, discount, writtenOff, discount);
     }
 
-    /// @param units negative if units that were written off are for sale again
+    /// @param units the units to write off; negative to restock written-off units
     public LineItem plusWrittenOff(int units) {
         return with(quantity, discount, writtenOff + units, goodwill);
     }
 
-    /// @param more negative if the line loses a part of the coupon's discount
+    /// @param more the additional coupon discount in minor units; negative to reduce it
     LineItem plusCouponShare(long more) {
         return with(quantity, discount + more, writtenOff, goodwill);
     }

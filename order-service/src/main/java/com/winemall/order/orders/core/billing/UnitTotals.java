@@ -16,7 +16,7 @@ public record UnitTotals(long counted, int bottles, long price, long priceWithou
 
     static final UnitTotals NONE = new UnitTotals(0, 0, 0, 0);
 
-    /// The most sums that are formed for one list. It suffices for twelve returned units.
+    /// Caps the combinations per list. It is enough for twelve returned units.
     private static final int COMBINATIONS_MAX = 4_096;
 
     /// Goodwill stays with these units in full, so the others are worth what was paid for them.

@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/// The holidays of the shop that have begun. They count for no customer's deadline.
+/// The shop's current and past holidays, which pause customer deadlines.
 ///
-/// @param periods the earliest first; the last one may not be over yet
+/// @param periods the holidays, earliest first; the last may be ongoing
 public record ClosedDays(List<Period> periods) {
 
     public static final ClosedDays NONE = new ClosedDays(List.of());
@@ -23,8 +23,8 @@ public record ClosedDays(List<Period> periods) {
     /// Moves a deadline by the time for which the shop is closed before it. A holiday that begins
     /// before the deadline counts in full, so the customer has the remaining time after it.
     ///
-    /// @param since closed time before this does not count, because the deadline did not run yet,
-    ///   or was moved for it before
+    /// @param since the cut-off. Earlier closed time is ignored, because the deadline was not yet
+    ///   running or was already extended for it
     public Instant postpone(Instant deadline, Instant since) {
         var end = deadline;
         var counted = since;
@@ -38,6 +38,6 @@ public record ClosedDays(List<Period> periods) {
         return end;
     }
 
-    /// @param until exclusive
+    /// @param until the end of the period, exclusive
     public record Period(Instant from, Instant until) {}
 }

@@ -17,17 +17,19 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 
-/// Moves the deadline to pay or to collect an order if its customer cannot use the time, or if
-/// staff give more. A deadline never moves back, because its customer has been told.
+/// Extends payment and pick-up deadlines when the customer cannot use the time, or when staff grant
+/// more. A deadline is never shortened, because the customer has been notified of it.
+///
+/// Not thread-safe. Use it only in the transaction that holds the order lock.
 public record DeadlineRules(Order order, OrderBatch batch) {
 
     /// Staff can set a deadline up to this far ahead. The limit catches a mistyped year.
     private static final Duration AHEAD_MAX = Duration.ofDays(90);
 
-    /// A mail that is stuck for longer no longer keeps the bottles from the next lot.
+    /// An email delayed for longer stops withholding the bottles from the next lot.
     private static final Duration MAIL_DELAY_MAX = Duration.ofDays(3);
 
-    /// Notes when the winner of a ballot was mailed. Only the first report counts.
+    /// Records when a ballot winner was emailed. Idempotent: only the first report counts.
     public void told(Instant at) {
         if (order.toldAt() == null) {
             order.revision().edit(Change.INTERNAL).toldAt = at;
@@ -36,8 +38,8 @@ public record DeadlineRules(Order order, OrderBatch batch) {
         }
     }
 
-    /// Gives the winner of a ballot the whole time to pay from the mail on, or from now if the mail
-    /// has not been sent yet.
+    /// Gives a ballot winner the full payment window, starting when the email was sent, or now if
+    /// it is still unsent.
     ///
     /// @return whether the deadline moves, which it does when product-service has replied
     @Internal
@@ -66,8 +68,8 @@ public record DeadlineRules(Order order, OrderBatch batch) {
         return moves;
     }
 
-    /// Moves the deadline by the closed days that it has not been moved for yet. A time to pay of
-    /// less than an hour stays as it is, because it is for a customer who is at the screen.
+    /// Extends the deadline by closed days not yet accounted for. A payment window under an hour is
+    /// unchanged, because the customer is online.
     ///
     /// @return whether the deadline moves; that of a payment does so when product-service has
     ///   replied
@@ -117,13 +119,13 @@ public record DeadlineRules(Order order, OrderBatch batch) {
                 : new Outcome.Unanswered(order);
     }
 
-    /// Starts the time to collect an order, and returns its end.
+    /// Starts the pick-up window and returns its deadline.
     @Internal
     public Instant startTimeToCollect() {
         return startUntil(batch.now.plus(batch.settings.fulfilment().collectWithin()));
     }
 
-    /// Starts a time that would end then if the shop were not closed, and returns its real end.
+    /// Starts a window with this nominal end, and returns its deadline adjusted for closed days.
     @Internal
     public Instant startUntil(Instant end) {
         var closed = batch.closedDays();
@@ -131,8 +133,8 @@ public record DeadlineRules(Order order, OrderBatch batch) {
         return closed.postpone(end, batch.now);
     }
 
-    /// Returns whether the shop refuses to hand the order over for now, and may do so later. The
-    /// time to collect it does not end meanwhile.
+    /// Returns whether pick-up is temporarily blocked. The pick-up window does not expire
+    /// meanwhile.
     @Internal
     public boolean isSuspended() {
         return order.hold() == FulfilmentHold.DISPUTE
@@ -141,8 +143,8 @@ public record DeadlineRules(Order order, OrderBatch batch) {
                 || order.hold() == FulfilmentHold.IN_DOUBT;
     }
 
-    /// Makes a change that may start or end a hold. If the order can be collected again after that,
-    /// its customer has the whole time to collect it again.
+    /// Applies a change that may start or end a hold. If pick-up becomes possible again, the
+    /// pick-up window restarts.
     @Internal
     public void changeHold(Runnable change) {
         boolean wasSuspended = isSuspended();

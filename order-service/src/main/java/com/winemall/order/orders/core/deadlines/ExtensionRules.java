@@ -15,8 +15,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 
-/// Gives a customer more time to pay. The deadline moves once product-service holds the stock for
-/// longer.
+/// Extends the payment deadline. An extension takes effect once product-service has extended the
+/// stock hold.
+///
+/// Not thread-safe. Use it only in the transaction that holds the order lock.
 public record ExtensionRules(Order order, OrderBatch batch) {
 
     /// WCAG 2.2.1 requires that a user can extend a time limit at least ten times.
@@ -57,8 +59,8 @@ public record ExtensionRules(Order order, OrderBatch batch) {
                 true);
     }
 
-    /// Like [#grant], but repeats an open request that reaches as far, so that its reply still
-    /// counts.
+    /// Like [#grant], but resends a pending request that extends at least as far, so that its reply
+    /// stays valid.
     @Internal
     public void grantAtLeast(Instant later) {
         if (latestDeadline().isBefore(later)) {
@@ -98,8 +100,8 @@ public record ExtensionRules(Order order, OrderBatch batch) {
                         despiteQueue));
     }
 
-    /// @return false if the reply does not answer the open request, or the order no longer awaits a
-    ///   payment; nothing has changed then
+    /// @return false, with nothing changed, if the reply is stale or the order no longer awaits
+    ///   payment
     public boolean answered(ExtensionReply reply) {
         var request = batch.extensions.find(order);
         if (request == null) {
@@ -144,7 +146,7 @@ public record ExtensionRules(Order order, OrderBatch batch) {
         /// The order cannot be paid or collected now.
         record WrongStatus(Order order) implements Outcome {}
 
-        /// product-service has not answered yet. The deadline moves when it grants the request.
+        /// product-service has not replied yet. The deadline moves when it grants the request.
         record Unanswered(Order order) implements Outcome {}
     }
 }

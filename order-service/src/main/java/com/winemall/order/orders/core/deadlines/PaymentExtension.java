@@ -4,9 +4,9 @@ import com.winemall.contracts.CommandId;
 import com.winemall.contracts.OrderId;
 import java.time.Instant;
 
-/// The last request for more time to pay an order.
+/// An order's latest payment extension request.
 ///
-/// @param number of the request, from 1
+/// @param number the request's sequence number, starting at 1
 /// @param granted how many requests of this order were granted
 /// @param paymentDueAt the deadline it asks for
 public record PaymentExtension(
@@ -16,8 +16,8 @@ public record PaymentExtension(
         return new PaymentExtension(orderId, 1, 0, Status.REQUESTED, paymentDueAt);
     }
 
-    /// Returns the next request. If this one has no reply yet, it is repeated with the same number,
-    /// so that a late reply to it still counts.
+    /// Returns the next request. A pending one is retried under the same number, so that a late
+    /// reply stays valid.
     PaymentExtension next(Instant dueAt) {
         return status == Status.REQUESTED ? this : replacedBy(dueAt);
     }

@@ -1,4 +1,4 @@
-/// The deadlines to pay and to collect, and what moves them.
+/// Payment and pick-up deadlines, and their extensions.
 @NamedInterface("deadlines")
 @NullMarked
 package com.winemall.order.orders.core.deadlines;

@@ -16,9 +16,11 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// Sends several orders of a customer in one box, with one delivery cost and one slip (ADR 60).
-/// Each order keeps its own payment, refunds and saga. A step of the parcel is taken for all orders
-/// in the box, or for none. An order without a box is treated as a box of its own.
+/// Combined shipping: sends several of a customer's orders in one box, with one delivery charge and
+/// one packing slip (ADR 60). Each order keeps its own payment, refunds and saga. Shipping steps
+/// apply atomically to the whole box, and a lone order is a box of one.
+///
+/// Not thread-safe. Use it only in the transaction that holds the order lock.
 public record BoxRules(Order order, OrderBatch batch) {
 
     /// Orders that have ended count too, because each change locks and prices all of them.
@@ -186,9 +188,9 @@ public record BoxRules(Order order, OrderBatch batch) {
                         .anyMatch(it -> it.status().isPaid() || it.status() == OrderStatus.PAYING);
     }
 
-    /// Is called when the order has ended. If it was packed, the box has to be packed again without
-    /// it. If its customer has cancelled the first order of a box, the unpaid ones get their own
-    /// delivery costs again.
+    /// Called when the order ends. If it was packed, the box must be repacked without it. If the
+    /// customer cancelled the box's first order, the unpaid ones are charged their own delivery
+    /// again.
     @Internal
     public void ended() {
         boolean wasGivenUp =

@@ -2,11 +2,12 @@ package com.winemall.order.orders.core.fulfilment;
 
 import org.jspecify.annotations.Nullable;
 
-/// How the customer wants to get an order.
+/// An order's pick-up or delivery details.
 ///
-/// @param storeId of a PICKUP
-/// @param address of a DELIVERY, a copy for this order
-/// @param note to the courier
+/// @param type the fulfilment method
+/// @param storeId the store ID; pick-up only
+/// @param address the order's copy of the delivery address; delivery only
+/// @param note the delivery instructions for the courier
 public record Fulfilment(
         Type type, @Nullable StoreId storeId, @Nullable Address address, @Nullable String note) {
 
@@ -35,9 +36,15 @@ public record Fulfilment(
         DELIVERY
     }
 
-    /// @param postalCode empty where the country has none
-    /// @param town absent where it is a part of the first line, as in Korea
-    /// @param country two letters (ISO 3166-1)
+    /// A delivery address.
+    ///
+    /// @param recipient the recipient's name
+    /// @param phone the recipient's phone number
+    /// @param postalCode the postal code; empty in countries without postal codes
+    /// @param line1 the first address line
+    /// @param line2 the second address line
+    /// @param town the town or city; absent where it is part of the first line, as in Korea
+    /// @param country the ISO 3166-1 alpha-2 country code
     public record Address(
             String recipient,
             String phone,

@@ -6,7 +6,7 @@ public enum FulfilmentHold {
     TEST_PAYMENT,
     /// The customer's bank disputes the payment. The hold ends if the shop keeps the money.
     DISPUTE,
-    /// The customer's bank has taken the money back.
+    /// The payment was charged back.
     CHARGEBACK,
     /// Another customer's order of the same release has the same mailbox, phone number, address or
     /// card. Staff either clear the order or cancel it.

@@ -13,8 +13,10 @@ import com.winemall.order.orders.core.offlinepayments.OfflinePaymentRules;
 import java.time.Duration;
 import java.util.stream.Stream;
 
-/// Decides where an order goes: to a store or to an address. [ShippingRules] and [PickupRules] take
-/// it there, unless [HoldRules] keeps it in the shop. All of them answer with an [Outcome].
+/// Sets an order's delivery method and destination. [ShippingRules] and [PickupRules] then fulfil
+/// it, unless [HoldRules] blocks it. All of them report rejections as an [Outcome].
+///
+/// Not thread-safe. Use it only in the transaction that holds the order lock.
 public record FulfilmentRules(Order order, OrderBatch batch) {
 
     /// Sets pick-up or delivery after the order was placed. Orders of sales, and orders that waited
@@ -220,7 +222,7 @@ public record FulfilmentRules(Order order, OrderBatch batch) {
         /// The customer has never chosen to pay at pick-up or by transfer.
         record NoOfflinePayment() implements Outcome {}
 
-        /// @param expected what is missing, or the most that can be given back, in minor units
+        /// @param expected the outstanding amount, or the maximum refundable amount, in minor units
         record AmountDiffers(Order order, long expected) implements Outcome {}
 
         record TooManyEntries() implements Outcome {}

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// @param pickup whether orders can be collected in the stores
 /// @param delivery whether orders can be sent to an address
 /// @param collectWithin how long an order waits in a store before it is cancelled
-/// @param stores the first one is used where no other is chosen
+/// @param stores the pick-up stores; the first is the default
 public record FulfilmentSettings(
         boolean pickup,
         boolean delivery,
@@ -51,8 +51,8 @@ public record FulfilmentSettings(
 
     /// Returns whether an order with this choice pays for delivery.
     ///
-    /// @param wanted null if the customer has not chosen. If the shop offers no pick-up, such an
-    ///   order counts as a delivery. Otherwise staff decide later, and no delivery cost is charged.
+    /// @param wanted the customer's choice, or null. An order without one counts as a delivery if
+    ///   the shop offers no pick-up. Otherwise staff decide later, and delivery is not charged.
     public boolean chargesDelivery(@Nullable Fulfilment wanted) {
         return wanted == null ? !pickup : wanted.type() == Fulfilment.Type.DELIVERY;
     }
@@ -81,7 +81,7 @@ public record FulfilmentSettings(
         return wanted == null ? offers(type) : wanted.type() == type;
     }
 
-    /// @param id null for the first store that is not closed
+    /// @param id the store ID; null for the first open store
     /// @return empty if there is no such store, or it was removed
     public Optional<Store> store(@Nullable StoreId id) {
         return storeEvenIfRemoved(id).filter(store -> !store.removed());

@@ -14,8 +14,8 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The way of an order to its customer: its box, its packing, and its shipment or its stay in a
-/// store. The rules in this package decide which step is allowed.
+/// A view of an order's fulfilment state: its box, packing, and shipment or pick-up. The rules in
+/// this package decide which transitions are allowed. Not thread-safe.
 public final class Handover {
 
     private final Order order;

@@ -9,7 +9,9 @@ import com.winemall.order.orders.core.fulfilment.FulfilmentRules.Outcome;
 import com.winemall.order.orders.core.returns.ReplacementRules;
 import org.jspecify.annotations.Nullable;
 
-/// Starts and ends each [FulfilmentHold], and decides whether the bottles of an order may leave.
+/// Places and releases each [FulfilmentHold], and decides whether an order may be fulfilled.
+///
+/// Not thread-safe. Use it only in the transaction that holds the order lock.
 public record HoldRules(Order order, OrderBatch batch) {
 
     /// Puts an order on hold for review that is paid and in the shop, or awaits an offline payment.
@@ -50,7 +52,7 @@ public record HoldRules(Order order, OrderBatch batch) {
     /// Sets or clears the stored hold. An order that was paid with a test payment always keeps that
     /// hold.
     ///
-    /// @param why null to clear the hold
+    /// @param why the hold; null to clear it
     @Internal
     public void set(@Nullable FulfilmentHold why) {
         var next = order.storedHold() == FulfilmentHold.TEST_PAYMENT ? order.storedHold() : why;

@@ -5,13 +5,13 @@ import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// An order's stay in a store.
+/// An order's in-store pick-up.
 ///
-/// @param code the customer shows it to collect the order
+/// @param code the pick-up code that the customer shows
 /// @param collectBy the time at which the order is cancelled if it has not been collected
-/// @param wrongCodes since the last pause
-/// @param pausedUntil no code is accepted before this time, because too many codes were wrong
-/// @param collection absent until the order is collected
+/// @param wrongCodes the number of wrong codes since the last lockout
+/// @param pausedUntil the end of the lockout after too many wrong codes
+/// @param collection the handover record; absent until the order is collected
 public record Pickup(
         StoreId storeId,
         String code,
@@ -27,13 +27,13 @@ public record Pickup(
         this(storeId, code, collectBy, 0, null, null);
     }
 
-    /// Returns the code that follows from a random number. Six digits are enough, because the
-    /// number of wrong guesses is limited.
+    /// Derives a pick-up code from a random number. Six digits are enough, because the lockout
+    /// limits brute-force guessing.
     public static String codeOf(long random) {
         return "%06d".formatted(Math.floorMod(random, 1_000_000));
     }
 
-    /// Returns how long codes are still refused, or zero if a code can be entered now.
+    /// Returns the remaining lockout, or zero if a code can be entered now.
     Duration pauseLeft(Instant now) {
         return pausedUntil == null || !now.isBefore(pausedUntil)
                 ? Duration.ZERO
@@ -58,6 +58,7 @@ public record Pickup(
         return new Pickup(storeId, code, collectBy, 0, null, by);
     }
 
-    /// @param staffId who handed the order over and checked the customer's identity document
+    /// @param staffId the ID of the staff member who checked the customer's identity document and
+    ///   handed the order over
     public record Collection(CustomerId staffId, String staffName, Instant at) {}
 }

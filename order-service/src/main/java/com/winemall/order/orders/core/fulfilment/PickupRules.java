@@ -16,11 +16,13 @@ import com.winemall.settings.PickupOffer.PickupStore;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Makes an order ready in a store, and hands it over to the customer who shows its code.
+/// Marks an order as ready for pick-up, and hands it over against its pick-up code.
+///
+/// Not thread-safe. Use it only in the transaction that holds the order lock.
 public record PickupRules(Order order, OrderBatch batch) {
 
     /// @param at the store; if null, the store that the customer chose, or else the first store
-    /// @param code that the customer has to show, unless the customer already has one
+    /// @param code the pick-up code, used unless the customer already has one
     public Outcome ready(@Nullable StoreId at, String code) {
         if (!settings().canReachCustomerBy(order, Fulfilment.Type.PICKUP)) {
             return new Outcome.NotForPickup(order);
@@ -76,7 +78,7 @@ public record PickupRules(Order order, OrderBatch batch) {
                 new ReadinessWithdrawn(order.id(), order.version(), order.customerId(), batch.now));
     }
 
-    /// @param staffId who has checked the customer's identity document
+    /// @param staffId the ID of the staff member who checked the customer's identity document
     public Outcome collect(String code, CustomerId staffId, String staffName) {
         var pickup = order.handover().openPickup();
         if (!order.status().isInShop() || pickup == null) {

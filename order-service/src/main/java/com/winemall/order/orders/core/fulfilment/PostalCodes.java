@@ -2,7 +2,7 @@ package com.winemall.order.orders.core.fulfilment;
 
 import java.util.List;
 
-/// Tells where an address has its post code.
+/// Knows where each country's address format puts the postcode.
 public final class PostalCodes {
 
     /// The countries that write the code after the town. `address.ts` of the pages has this list,

@@ -5,7 +5,7 @@ import java.util.List;
 
 /// The parcels in which a carrier takes an order to its customer.
 ///
-/// @param parcels at least one
+/// @param parcels the parcels; at least one
 public record Shipment(String carrier, List<Parcel> parcels) {
 
     public Shipment {

@@ -11,8 +11,10 @@ import com.winemall.order.orders.core.OrderStatus;
 import com.winemall.order.orders.core.fulfilment.FulfilmentRules.Outcome;
 import java.util.Objects;
 
-/// Packs an order, and records its way with a carrier. Several orders can share a box, so these
-/// steps are taken through [BoxRules].
+/// Packs an order and records its shipment and delivery. Orders can share a box, so these steps go
+/// through [BoxRules].
+///
+/// Not thread-safe. Use it only in the transaction that holds the order lock.
 public record ShippingRules(Order order, OrderBatch batch) {
 
     /// Records that the box has what the order says, and makes the address final, so that its label
@@ -108,8 +110,7 @@ public record ShippingRules(Order order, OrderBatch batch) {
         return done(new OrderDelivered(order.id(), order.version(), order.customerId(), batch.now));
     }
 
-    /// Undoes [#deliver]. The time to give wine back has no end until the real delivery is
-    /// recorded.
+    /// Undoes [#deliver]. The return window stays open until the actual delivery is recorded.
     Outcome withdrawDelivery() {
         if (order.status() != OrderStatus.DELIVERED) {
             return new Outcome.WrongStatus(order);

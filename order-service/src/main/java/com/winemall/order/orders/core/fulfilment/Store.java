@@ -5,11 +5,15 @@ import com.winemall.settings.PickupOffer;
 import com.winemall.settings.PickupOffer.PickupStore;
 import java.util.List;
 
-/// A shop in which orders are collected.
+/// A pick-up location.
 ///
-/// @param licence number of the licence to sell alcohol there
-/// @param closed whether it takes no new orders
-/// @param removed whether it is only kept for the earlier orders that name it
+/// @param id the store ID
+/// @param name the store name
+/// @param address the store address
+/// @param hours the opening hours
+/// @param licence the store's alcohol licence number
+/// @param closed whether the store is closed to new orders
+/// @param removed whether the store was removed, and is retained only for existing orders
 public record Store(
         StoreId id,
         LocalizedText name,

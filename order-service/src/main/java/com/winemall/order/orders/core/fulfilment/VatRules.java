@@ -9,8 +9,7 @@ import com.winemall.order.orders.core.placement.VatRate;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Gives an order the VAT of the place that it goes to (ADR 104). Prices include the VAT, so what
-/// the order costs does not change.
+/// Applies destination-based VAT (ADR 104). Prices include VAT, so the order total does not change.
 record VatRules(Order order, OrderBatch batch) {
 
     /// [Handover] calls this before each change of the order's fulfilment.

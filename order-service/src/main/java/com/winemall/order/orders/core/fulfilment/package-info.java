@@ -1,5 +1,4 @@
-/// How an order reaches its customer: its address, packing, shipping and pick-up, and the holds
-/// that keep it in the shop.
+/// Order fulfilment: addresses, packing, shipping, pick-up and fulfilment holds.
 @NamedInterface("fulfilment")
 @NullMarked
 package com.winemall.order.orders.core.fulfilment;

@@ -16,16 +16,18 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 
-/// Takes a payment at pick-up or by transfer back whose money had been recorded by mistake (ADR
-/// 98). The order is unpaid again if nothing builds on its payment yet. Otherwise it keeps its
-/// status, and only the books take its sale back until the money arrives.
+/// Reverses an offline payment that was recorded by mistake (ADR 98). The order reverts to unpaid
+/// if nothing depends on the payment yet. Otherwise it keeps its status, and the sale is reversed
+/// only in the accounts until the money arrives.
+///
+/// Not thread-safe. Use it only in the transaction that holds the order lock.
 @Internal
 public record CorrectionRules(Order order, OrderBatch batch) {
 
     /// The customer was told that the order is paid, and has to read the correction first.
     private static final Duration TIME_TO_PAY_MIN = Duration.ofDays(1);
 
-    /// Is called when the recorded money or the refunds of the order have changed.
+    /// Called when the order's recorded payments or refunds change.
     ///
     /// @return whether the order was reopened, in which case its customer has to be asked to pay
     public boolean followMoney() {
@@ -45,7 +47,7 @@ public record CorrectionRules(Order order, OrderBatch batch) {
         return false;
     }
 
-    /// An order that is being paid is corrected when the saga has answered.
+    /// An order that is being paid is corrected after the saga replies.
     private boolean lacksMoney() {
         if (order.awaitsPayment() || order.offline().moneyMissing() == 0) {
             return false;

@@ -4,11 +4,17 @@ import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// Money that staff have received for an order or given back, without the payment provider. An
-/// entry that was a mistake is withdrawn, and stays visible.
+/// An offline payment or repayment recorded by staff. A mistaken entry is voided and remains
+/// visible.
 ///
-/// @param amount in minor units, and always positive
-/// @param by the name of the member of staff who recorded it
+/// @param id the entry ID
+/// @param kind whether the money was received or paid back
+/// @param means how the money was paid
+/// @param amount the amount, in minor units of the shop's currency; always positive
+/// @param by the name of the staff member who recorded the entry
+/// @param at when the entry was recorded
+/// @param withdrawnBy the name of the staff member who voided the entry
+/// @param withdrawnAt when the entry was voided
 public record MoneyEntry(
         UUID id,
         Kind kind,

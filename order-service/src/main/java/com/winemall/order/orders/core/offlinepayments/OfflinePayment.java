@@ -11,12 +11,11 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// The account of an order whose customer has chosen to pay offline, that is at pick-up or by
-/// transfer (ADR 87).
+/// The ledger of an order paid offline, at pick-up or by bank transfer (ADR 87).
 ///
 /// @param choices how many times the customer has chosen a different method or store
 /// @param keptUntil the deadline that the first choice has asked for
-/// @param counter has the code for the counter, until the order is made ready or collected
+/// @param counter the pick-up that holds the counter code, until the order is ready or collected
 /// @param used how much of the money counts as the order's payment, in minor units
 public record OfflinePayment(
         @JsonProperty("way") PaymentMethod method,

@@ -30,13 +30,14 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// The rules for paying at pick-up or by transfer (ADR 87). The order stays NOTPAYED, with a later
-/// deadline, until the money that staff have recorded covers it. From there it takes the steps of
-/// any payment. All other cases follow from the missing money and the surplus of
-/// [OfflinePaymentState].
+/// The rules for offline payments, at pick-up or by bank transfer (ADR 87). The order stays
+/// NOTPAYED, with an extended deadline, until recorded payments cover it, and then follows the
+/// normal payment flow. [OfflinePaymentState] derives any underpayment or overpayment.
+///
+/// Not thread-safe. Use it only in the transaction that holds the order lock.
 public record OfflinePaymentRules(Order order, OrderBatch batch) {
 
-    /// Each choice of another method or store causes a mail.
+    /// Each change of method or store sends an email.
     static final int CHOICES_MAX = 5;
 
     /// The entries are stored in the order's row.
@@ -111,7 +112,7 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
                 : Optional.empty();
     }
 
-    /// Starts the time to pay, and returns its end.
+    /// Starts the payment window and returns its deadline.
     Instant startTimeToPay(Duration within) {
         var deadlines = new DeadlineRules(order, batch);
         // The present deadline may be the later one, and must not lose its closed days.
@@ -121,7 +122,7 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
                 .truncatedTo(ChronoUnit.SECONDS);
     }
 
-    /// Is called when an order that has its code goes to another store.
+    /// Called when an order that has a pick-up code moves to another store.
     @Internal
     public void storeChanged() {
         if (!order.offline().awaitsLongerHold() && account().choices() < CHOICES_MAX) {
@@ -130,7 +131,7 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
         }
     }
 
-    /// Tells the customer how to pay. It is called once the stock is held until the deadline.
+    /// Sends the payment instructions, once the stock is held until the deadline.
     @Internal
     public void announce() {
         var store =
@@ -157,10 +158,11 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
                         order.linesLeft().stream().map(LineItem::priced).toList()));
     }
 
-    /// Records money in any status of the order, because it has moved. An entry whose id is known
-    /// has no effect.
+    /// Records an entry in any order status, because the money has already moved. Idempotent by
+    /// entry ID.
     ///
-    /// @param acceptDifference whether staff know that the amount received is not the missing one
+    /// @param acceptDifference whether staff accept an amount that differs from the outstanding
+    ///   balance
     public Outcome record(NewEntry entry, boolean acceptDifference) {
         if (order.offlinePayment() == null) {
             return new Outcome.NoOfflinePayment();
@@ -220,7 +222,7 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
         }
     }
 
-    /// Is called when the saga has accepted an order that has the money of a lapsed one.
+    /// Called when the saga accepts an order that carries a lapsed order's payment.
     @Internal
     public void reinstated() {
         var by = Objects.requireNonNull(order.checkout().placedBy()).name();
@@ -298,8 +300,8 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
     }
 
     /// @param within the merchant's time to pay with this method
-    /// @param code that the customer has to show at the counter
-    /// @param wanted null keeps the order's pick-up or delivery
+    /// @param code the pick-up code that the customer shows at the counter
+    /// @param wanted the chosen pick-up or delivery; null keeps the current one
     /// @param shownTotal the most that the customer agrees to, in minor units; null accepts any
     ///   total
     public record Choice(
@@ -311,7 +313,7 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
             @Nullable Integer confirmedAge,
             @Nullable Long shownTotal) {}
 
-    /// @param id is made by the client, so that a repeated request records nothing twice
+    /// @param id the client-generated entry ID, which makes retries idempotent
     /// @param by the name of the member of staff
     public record NewEntry(
             UUID id, MoneyEntry.Kind kind, MoneyEntry.Means means, long amount, String by) {

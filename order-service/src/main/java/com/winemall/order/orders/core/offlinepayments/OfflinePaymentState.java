@@ -11,8 +11,8 @@ import com.winemall.order.orders.core.fulfilment.FulfilmentHold;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// What follows for an order from its [OfflinePayment]: the money that is missing or too much, and
-/// whether that payment was corrected or came late. An order without one lacks nothing.
+/// A view derived from an order's [OfflinePayment]: underpayment, overpayment, and whether the
+/// payment was corrected or late. An order without one has no outstanding balance. Not thread-safe.
 public final class OfflinePaymentState {
 
     private final Order order;
@@ -72,8 +72,7 @@ public final class OfflinePaymentState {
                 : Math.max(0, -moneyBalance());
     }
 
-    /// Returns the money that came too late or was too much, in minor units. Staff have to give it
-    /// back.
+    /// Returns the late or overpaid amount that staff must refund, in minor units.
     public long surplus() {
         return Math.max(0, moneyBalance());
     }
@@ -84,13 +83,13 @@ public final class OfflinePaymentState {
         return state.isReopened;
     }
 
-    /// Returns whether the till has sold the bottles of a reopened order.
+    /// Returns whether a reopened order's bottles were sold at the point of sale (POS).
     public boolean hasLostItsBottles() {
         return state.isReopened && state.isShort && state.status == OrderStatus.NOTPAYED;
     }
 
-    /// Returns whether the books have taken the order's sale back until its missing money arrives.
-    /// That happens to an order which cannot be reopened.
+    /// Returns whether the sale is reversed in the accounts until the balance is paid, as happens
+    /// when an order cannot be reopened.
     public boolean isCorrected() {
         return state.isCorrected;
     }

@@ -21,15 +21,18 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Fills an order whose money came after its deadline (ADR 98). An order that has ended stays
-/// ended, so the money moves to a new one with the same wines and prices. Its saga takes only
-/// bottles that any customer could order now, and redeems the coupon again.
+/// Reinstates an order whose payment arrived after the deadline (ADR 98). Ended states are
+/// terminal, so the payment moves to a new order with the same wines and prices. Its saga reserves
+/// only generally available stock, and redeems the coupon again.
+///
+/// Not thread-safe. Use it only in the transaction that holds the order lock.
 public record ReinstatementRules(Order order, OrderBatch batch) {
 
     /// No transfer takes this long, and staff must not sell at the prices of any earlier time.
     private static final Duration LATE_MAX = Duration.ofDays(30);
 
-    /// Places the new order. A repeated request finds it, and a refusal changes nothing.
+    /// Places the new order. Idempotent: a retry finds the same order, and a rejection changes
+    /// nothing.
     ///
     /// @param late money to record first; null if all of it is recorded
     /// @param within the time in which the customer has to pay any rest

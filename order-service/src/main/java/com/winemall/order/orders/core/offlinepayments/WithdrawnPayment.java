@@ -7,11 +7,11 @@ import com.winemall.order.orders.core.placement.VatRate;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// A payment that staff had recorded by mistake, with what the books have said about it. Its order
-/// was reopened, and may get another bill and another payment.
+/// A payment recorded by mistake, with its accounting data. The order was reopened, and may get
+/// another bill and payment.
 ///
-/// @param amount in minor units
-/// @param country of the delivery address; null if the order had no address
+/// @param amount the amount, in minor units
+/// @param country the delivery country; null if the order had no address
 public record WithdrawnPayment(
         OrderId orderId,
         Instant paidAt,

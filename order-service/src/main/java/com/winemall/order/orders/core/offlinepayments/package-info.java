@@ -1,5 +1,5 @@
-/// Payments at pick-up or by bank transfer, whose money staff record (ADR 87). `ReinstatementRules`
-/// decides about money that arrives after the order has lapsed (ADR 98).
+/// Offline payments, at pick-up or by bank transfer, which staff record (ADR 87).
+/// `ReinstatementRules` handles payments that arrive after the order has lapsed (ADR 98).
 @NamedInterface("offlinepayments")
 @NullMarked
 package com.winemall.order.orders.core.offlinepayments;

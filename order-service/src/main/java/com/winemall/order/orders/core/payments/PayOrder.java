@@ -12,8 +12,8 @@ public record PayOrder(
 
     public sealed interface Outcome {
 
-        /// The money is authorised, or the provider's answer is still unknown. The order's status
-        /// tells whether it is paid, still PAYING, or has ended.
+        /// The payment is authorised, or its result is still unknown. The order status shows
+        /// whether it is paid, still PAYING, or has ended.
         record Taken(Order order) implements Outcome {}
 
         /// The provider declined the card. The customer may try another one before the deadline.
@@ -29,8 +29,8 @@ public record PayOrder(
         /// There is no such order, or it belongs to another customer.
         record NotFound() implements Outcome {}
 
-        /// This payment did not get a turn, because too many are under way, or one for the same
-        /// box. Nothing has changed.
+        /// Too many payments are in flight, or another for the same box is. Nothing has changed, so
+        /// a retry is safe.
         record Busy() implements Outcome {}
 
         /// This service has not confirmed a payment. The provider's payment window may nevertheless

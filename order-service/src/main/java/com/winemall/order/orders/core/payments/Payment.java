@@ -8,19 +8,19 @@ import java.time.Instant;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// The payment of one order at one moment.
+/// An immutable snapshot of an order's payment.
 ///
-/// @param amount in minor units
-/// @param attempt from 1
-/// @param token kept until the authorisation has been answered
+/// @param amount the amount, in minor units
+/// @param attempt the attempt number, starting at 1
+/// @param token the payment token, kept until the authorisation has a result
 /// @param authorizeUntil the order's payment deadline
-/// @param capturedAt when the money was taken: at once by some providers, before the stock is
-///   committed; kept after a refund
+/// @param capturedAt the capture time, kept after a refund. Some providers capture immediately,
+///   before the stock is committed
 /// @param dueAt when [PaymentSteps#next] is due. An offline payment is due, whatever its status,
 ///   until the provider has closed an earlier attempt to pay online
 /// @param refunded the sum of the order's partial refunds in minor units, including those that were
 ///   not sent to the provider yet
-/// @param failures how many calls to the provider have failed since the status last changed
+/// @param failures the number of failed provider requests since the last status change
 /// @param reference the provider's own id of the payment
 /// @param test whether the payment was made while the shop was in trial mode
 public record Payment(
@@ -40,8 +40,8 @@ public record Payment(
         boolean test,
         PaymentMethod method) {
 
-    /// One instance has this long for a step. It is longer than the five calls to the provider that
-    /// an authorisation may take.
+    /// One instance's lease on a step. It outlasts the five provider requests that an authorisation
+    /// may need.
     public static final Duration LEASE = Duration.ofSeconds(30);
 
     /// @param before the attempt that has failed; null for the first
@@ -96,7 +96,7 @@ public record Payment(
                 PaymentMethod.PROVIDER);
     }
 
-    /// Returns whether staff have received the money, so that the provider knows nothing of it.
+    /// Returns whether staff received the payment directly, without the provider.
     public boolean isOffline() {
         return method != PaymentMethod.PROVIDER;
     }
@@ -120,19 +120,19 @@ public record Payment(
         return new Charge(orderId, amount, attempt, reference);
     }
 
-    /// What is left to refund, in minor units.
+    /// Returns the refundable balance, in minor units.
     public long rest() {
         return amount - refunded;
     }
 
-    /// Returns whether both payments have the same status and attempt. Only then does the
-    /// provider's answer about the other payment apply to this one.
+    /// Returns whether both payments have the same status and attempt. If not, a provider response
+    /// about the other one is stale.
     boolean isSameAttemptAs(Payment other) {
         return status == other.status && attempt == other.attempt;
     }
 
-    /// @param providerReference null if the provider has none
-    /// @param takenAt null if the money is only reserved
+    /// @param providerReference the provider's payment ID; null if it has none
+    /// @param takenAt the capture time; null if the payment is only authorised
     Payment authorized(@Nullable String providerReference, @Nullable Instant takenAt, Instant now) {
         var known = providerReference == null ? reference : providerReference;
         return moved(PaymentStatus.AUTHORIZED, takenAt, null, null, known, now);
@@ -195,7 +195,7 @@ public record Payment(
                 method);
     }
 
-    /// Records a partial refund, after which the order goes on.
+    /// Records a partial refund, which leaves the order active.
     public Payment partlyRefunded(long part, Instant now) {
         return new Payment(
                 orderId,
@@ -227,12 +227,12 @@ public record Payment(
         return capturedAt == null ? now : capturedAt;
     }
 
-    /// Records that the provider has not answered, and when it is asked again.
+    /// Records that the provider did not respond, and schedules a retry.
     Payment postponed(Instant due, String reason, Instant now) {
         return withNextCall(attempt, due, failures + 1, reason, now);
     }
 
-    /// Leases an offline payment for the call that returns what the provider has for its order.
+    /// Leases an offline payment to void or refund the order's earlier online attempt.
     Payment closingEarlierAttempt(Instant now) {
         return withNextCall(attempt, now.plus(LEASE), 0, null, now);
     }
@@ -242,8 +242,8 @@ public record Payment(
         return withNextCall(attempt, null, 0, null, now);
     }
 
-    /// Records that the provider has refused to refund the attempt before this offline payment. The
-    /// next request gets another name, and waits longer each time.
+    /// Records that the provider refused to refund the earlier online attempt. The retry uses a new
+    /// name and backs off.
     Payment refundRefused(Duration delay, String reason, Instant now) {
         var due = now.plus(delay.multipliedBy(attempt - 1L));
         return withNextCall(attempt + 1, due, failures + 1, reason, now);

@@ -8,13 +8,14 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// A payment provider. It recognises a repeated call by its key and repeats the answer.
+/// The port to a payment provider. Operations are idempotent: a retry with the same key gets the
+/// same response. An operation whose result is uncertain returns [Unknown]. Adapters must be
+/// thread-safe.
 ///
-/// Some providers reserve the money first and take it when it is captured. Others charge at once
-/// and answer [Charged]: there is then nothing to capture, and only a refund returns the money.
+/// Some providers authorise first and capture later. Others charge immediately and return
+/// [Charged], so there is nothing to capture and only a refund can reverse the payment.
 ///
-/// Amounts are in minor units by ISO 4217; an adapter converts them if its provider counts
-/// otherwise.
+/// Amounts are in ISO 4217 minor units. An adapter converts them if its provider uses other units.
 public interface PaymentProvider {
 
     /// Returns false in a shop that has no payment provider yet. No payment may begin there.
@@ -31,8 +32,7 @@ public interface PaymentProvider {
 
     /// Begins a payment. No money moves until [#authorize].
     ///
-    /// @param returnTo where the browser comes back to, with the token for [#authorize] as
-    ///   `paymentKey`
+    /// @param returnTo the return URL, which receives the token for [#authorize] as `paymentKey`
     Begun begin(Charge charge, URI returnTo);
 
     /// Creates the provider's record of an attempt, for providers that choose the id themselves.
@@ -45,43 +45,42 @@ public interface PaymentProvider {
     /// Confirms a payment. The amount comes from the order, never from the customer's browser.
     Authorization authorize(Charge charge, PaymentToken token);
 
-    /// Takes authorised money.
+    /// Captures an authorised payment.
     Capture capture(Charge charge);
 
-    /// Releases authorised money, if any, and closes the intent: an authorisation that arrives
-    /// later is refused.
+    /// Voids any authorisation and closes the intent, so that a late authorisation is rejected.
     Release release(Charge charge);
 
     /// Refunds captured money. The caller has checked with [#find] that the provider has no refund
     /// with the request's name yet.
     ///
-    /// @param charge with the reference of the [Intent]
+    /// @param charge the charge, with the reference from the [Intent]
     RefundAnswer refund(Charge charge, RefundRequest request);
 
     Found find(Charge charge);
 
-    /// Identifies the card of a payment that is captured, without its number.
+    /// Looks up a captured payment's card fingerprint, never the card number.
     default CardLookup cardOf(Charge charge) {
         return new CardFound(null);
     }
 
     /// Returns one page of the provider's records that changed in a period, in any order.
     ///
-    /// @param until exclusive
-    /// @param cursor of the previous page; null for the first
-    /// @throws LedgerUnavailable if the provider does not answer
+    /// @param until the end of the period, exclusive
+    /// @param cursor the pagination cursor from the previous page; null for the first
+    /// @throws LedgerUnavailable if the provider does not respond
     LedgerPage ledger(Instant from, Instant until, @Nullable String cursor);
 
     /// Verifies a webhook, and returns which payment it is about. The caller does not rely on the
     /// state in the webhook, but asks the provider for it.
     ///
-    /// @param headers their names in lower case
+    /// @param headers the request headers, with lower-case names
     Notice read(Map<String, String> headers, byte[] body);
 
-    /// @param next null on the last page
+    /// @param next the next page's cursor; null on the last page
     record LedgerPage(List<LedgerEntry> entries, @Nullable String next) {}
 
-    /// @param refunded of a captured amount
+    /// @param refunded the refunded part of the captured amount, in minor units
     /// @param reference the provider's own id of the payment, if [#find] cannot do without it
     record LedgerEntry(
             OrderId orderId,
@@ -101,9 +100,9 @@ public interface PaymentProvider {
         }
     }
 
-    /// @param name kept with the refund at the provider; a repeated call has the same one
-    /// @param left the amount that was not refunded before this refund; some providers refuse the
-    ///   refund if that amount has changed
+    /// @param name the refund's name, which the provider stores and a retry reuses
+    /// @param left the refundable balance before this refund, in minor units; some providers reject
+    ///   the refund if it has changed
     record RefundRequest(String name, long amount, long left) {}
 
     sealed interface Begun {}
@@ -126,14 +125,13 @@ public interface PaymentProvider {
 
     sealed interface CardLookup {}
 
-    /// @param fingerprint the same for all payments with one card; null if the provider has none,
-    ///   or the customer paid in another way
+    /// @param fingerprint the card fingerprint; null if the provider has none, or no card was used
     record CardFound(@Nullable String fingerprint) implements CardLookup {}
 
-    /// Where the customer's browser goes to pay.
+    /// The hosted payment page that the customer is redirected to.
     ///
     /// @param url the provider's page, or `/pay/{id}` if its window needs a script of its own
-    /// @param parameters for that script
+    /// @param parameters the parameters for that script
     record PaymentPage(URI url, Map<String, String> parameters) implements Begun {}
 
     /// @param reference the provider's own id of the payment; null if it has none yet
@@ -159,13 +157,14 @@ public interface PaymentProvider {
     /// moves until then.
     record ActionRequired(URI url) implements Authorization {}
 
-    /// This call has done nothing: the provider was not reached, or said that it is unavailable. It
-    /// says nothing about earlier calls, or about what the customer did in the provider's window.
+    /// The request had no effect: the provider was unreachable or reported itself unavailable. This
+    /// says nothing about earlier requests, or about what the customer did in the provider's
+    /// window.
     record NotDone(String reason) implements Authorization, Begun, Opening {}
 
     record Captured() implements Capture {}
 
-    /// There is no authorised money any more.
+    /// The authorisation is no longer valid.
     record CaptureRefused(String reason) implements Capture {}
 
     record Released() implements Release, Answer {}
@@ -186,27 +185,27 @@ public interface PaymentProvider {
     /// The provider has accepted the refund. It may still fail.
     record RefundPending() implements RefundAnswer {}
 
-    /// Nothing was refunded; another attempt may succeed. Providers count the attempts.
+    /// A retryable refund failure. Providers count the attempts.
     record RefundRefused(String reason) implements RefundAnswer, Answer {}
 
-    /// Nothing was refunded, and another attempt would fail, too.
+    /// A permanent refund failure.
     record RefundFailed(String reason) implements RefundAnswer {}
 
-    /// The bank may take the money back, so a refund could pay the customer twice.
+    /// The payment is disputed, so a refund and a chargeback could pay the customer twice.
     record Disputed() implements RefundAnswer {}
 
     /// The provider was not asked, because the order is in doubt.
     record InDoubt() implements RefundAnswer {}
 
-    /// The bank has taken the money back.
+    /// The payment was charged back.
     record ChargedBack() implements RefundAnswer {}
 
     /// The provider's state of an intent.
     ///
     /// @param attempt the last authorisation attempt that it received; 0 if it does not say
     /// @param reference the provider's own id of the payment
-    /// @param refunded of a captured amount
-    /// @param refunds by the names of their requests
+    /// @param refunded the refunded part of the captured amount, in minor units
+    /// @param refunds the refund results, keyed by request name
     record Intent(
             Money money,
             int attempt,
@@ -244,7 +243,7 @@ public interface PaymentProvider {
                     isOurs ? new Charged(reference) : new Rejected("another amount was paid"));
         }
 
-        /// Returns the amount that is reserved, or taken and not refunded.
+        /// Returns the amount that is authorised, or captured and not refunded, in minor units.
         public long atProvider() {
             return money == Money.AUTHORIZED || money == Money.CAPTURED ? amount - refunded : 0;
         }
@@ -254,11 +253,15 @@ public interface PaymentProvider {
         }
     }
 
-    /// A customer has asked the bank to take a payment back.
+    /// A payment dispute that a customer has raised with their bank.
     ///
-    /// @param id the provider's; unique for the payment
-    /// @param reason in the provider's words
-    /// @param respondBy the deadline for evidence; null if the provider names none
+    /// @param id the provider's dispute ID, unique within the payment
+    /// @param status the dispute status. `LOST` means a chargeback, and `CLOSED` that the shop
+    ///   keeps the payment
+    /// @param amount the disputed amount, in minor units of the shop's currency
+    /// @param reason the reason reported by the provider
+    /// @param respondBy the deadline for submitting evidence, if the provider sets one
+    /// @param openedAt when the dispute was opened
     record Dispute(
             String id,
             DisputeStatus status,
@@ -271,9 +274,9 @@ public interface PaymentProvider {
             return new Dispute(id, next, amount, reason, respondBy, opened);
         }
 
-        /// Makes up an id for a dispute, for providers that do not assign one.
+        /// Generates a dispute ID, for providers that do not assign one.
         ///
-        /// @param index among the payment's disputes, from 0
+        /// @param index the zero-based index among the payment's disputes
         public static String idAt(int index) {
             return "dispute-" + (index + 1);
         }
@@ -281,7 +284,7 @@ public interface PaymentProvider {
 
     enum DisputeStatus {
         OPEN,
-        /// The bank has taken the money back.
+        /// The payment was charged back.
         LOST,
         /// The shop keeps the money.
         CLOSED
@@ -289,7 +292,7 @@ public interface PaymentProvider {
 
     record NotKnown() implements Found {}
 
-    /// There was no answer, or an unexpected one: the operation may have happened.
+    /// The response was missing or unexpected, so the operation may have succeeded.
     record Unknown(String reason)
             implements Authorization,
                     Capture,
@@ -317,7 +320,7 @@ public interface PaymentProvider {
         NONE,
         AUTHORIZED,
         CAPTURED,
-        /// The money was released or refunded, and the intent is closed.
+        /// The payment was voided or refunded, and the intent is closed.
         RETURNED
     }
 
@@ -336,7 +339,7 @@ public interface PaymentProvider {
             this.isKeyRefused = isKeyRefused;
         }
 
-        /// Returns true if the provider has answered, but does not accept the shop's key.
+        /// Returns true if the provider rejected the shop's API key.
         public boolean isKeyRefused() {
             return isKeyRefused;
         }

@@ -8,8 +8,9 @@ import org.jspecify.annotations.Nullable;
 
 /// What the customer of an order is asked to pay.
 ///
-/// @param amount in minor units
-/// @param deadline null for a paid order, which can lack money after staff have withdrawn an entry
+/// @param amount the amount due, in minor units
+/// @param deadline the payment deadline; null for a paid order, which can be underpaid after staff
+///   withdraw an entry
 @Internal
 public record PaymentRequest(PaymentMethod method, long amount, @Nullable Instant deadline) {
 

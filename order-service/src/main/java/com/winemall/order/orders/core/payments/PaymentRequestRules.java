@@ -12,11 +12,13 @@ import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps the customer's request to pay in line with the order (ADR 99). No other rule has to know
-/// that it changes the amount or the deadline, because [OrderBatch#finish] compares them.
+/// Keeps the payment request in sync with the order (ADR 99). [OrderBatch#finish] detects changes
+/// to the amount or deadline, so other rules need not report them.
+///
+/// Not thread-safe. Use it only in the transaction that holds the order lock.
 public record PaymentRequestRules(Order order, OrderBatch batch) {
 
-    /// Tells the new account to a customer who still has to transfer money.
+    /// Sends the new bank details to a customer whose transfer is outstanding.
     public void accountChanged(TransferAccount account) {
         var request = PaymentRequest.of(order);
         if (request != null && request.method() == PaymentMethod.TRANSFER && request.amount() > 0) {
@@ -53,9 +55,8 @@ public record PaymentRequestRules(Order order, OrderBatch batch) {
         return told;
     }
 
-    /// A customer who has less than an hour to pay online is at the screen. A deadline that moves
-    /// by less than an hour was asked for there, or follows the mail to the winner of a ballot,
-    /// which says so.
+    /// A customer with less than an hour to pay online is looking at the page. An extension of
+    /// under an hour was either requested there, or is explained in the ballot winner's email.
     private boolean isSeenOnPage(@Nullable PaymentRequest told, PaymentRequest request) {
         if (request.method() != PaymentMethod.PROVIDER || told == null || told.deadline() == null) {
             return false;

@@ -40,8 +40,10 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// The rules for paying an order: its money is authorised, the saga commits the stock, and only
-/// then is the money captured. See [#confirmed] for payments that arrive late.
+/// The payment state machine: authorise the payment, let the saga commit the stock, and only then
+/// capture. See [#confirmed] for late payments. Amounts are in minor units.
+///
+/// Not thread-safe, and valid only inside the transaction that holds the order's lock.
 public record PaymentRules(Order order, OrderBatch batch) {
 
     /// Returns why an order cannot be paid now, or empty if it can.
@@ -61,12 +63,12 @@ public record PaymentRules(Order order, OrderBatch batch) {
                 : Optional.empty();
     }
 
-    /// Completes the checkout of a customer who is about to go to the provider's page. The order
+    /// Completes checkout before the redirect to the provider's hosted payment page. The order
     /// stays NOTPAYED.
     ///
-    /// @param wanted null keeps the order's pick-up or delivery
-    /// @param termsVersion of the terms that the customer was shown
-    /// @param confirmedAge is recorded unless the customer has confirmed an age before
+    /// @param wanted the chosen pick-up or delivery; null keeps the current one
+    /// @param termsVersion the version of the terms shown to the customer
+    /// @param confirmedAge the confirmed age in years, recorded only the first time
     /// @return why the order cannot be paid, in which case it has not changed
     public Optional<Refusal> checkOut(
             @Nullable Fulfilment wanted,
@@ -136,8 +138,8 @@ public record PaymentRules(Order order, OrderBatch batch) {
         return totalRose(order, shownTotal).isPresent() ? Optional.empty() : start(token);
     }
 
-    /// Refuses to charge more than the customer was shown. An added order can become dearer without
-    /// its customer acting (ADR 60).
+    /// Refuses to charge more than the customer was shown. An added order's total can rise without
+    /// any action by the customer (ADR 60).
     public static Optional<Refusal> totalRose(Order order, @Nullable Long shownTotal) {
         return shownTotal != null && order.total() > shownTotal
                 ? Optional.of(new Outcome.TotalRose(order))
@@ -150,7 +152,7 @@ public record PaymentRules(Order order, OrderBatch batch) {
         call(attempt(PaymentToken.NONE));
     }
 
-    /// Starts a payment with money that staff have recorded. [#confirmOffline] follows in the same
+    /// Starts an offline payment recorded by staff. [#confirmOffline] follows in the same
     /// transaction.
     @Internal
     public void startOffline(PaymentMethod method) {
@@ -178,11 +180,11 @@ public record PaymentRules(Order order, OrderBatch batch) {
                         batch.now));
     }
 
-    /// Applies an answer of the provider.
+    /// Applies the payment provider's response, with an optimistic concurrency check.
     ///
     /// @param asked the payment as it was when the provider was called
-    /// @return false if the payment's status or attempt has changed since; the answer is then
-    ///   ignored
+    /// @return false if the response is stale and was ignored, because the payment's status or
+    ///   attempt has changed
     public boolean applyAnswer(Payment asked, Answer answer) {
         var payment = Objects.requireNonNull(batch.payments.find(order));
         if (!payment.isSameAttemptAs(asked)) {
@@ -237,8 +239,7 @@ public record PaymentRules(Order order, OrderBatch batch) {
 
     /// Applies the provider's record of the payment, which was looked up after a webhook.
     ///
-    /// @return false if the record cannot be applied yet, so that the provider has to repeat its
-    ///   webhook
+    /// @return false if the record cannot be applied yet, so the provider must retry its webhook
     public boolean reported(Intent intent) {
         var payment = batch.payments.find(order);
         if (payment != null && payment.isOffline() && order.status() != OrderStatus.NOTPAYED) {
@@ -251,9 +252,10 @@ public record PaymentRules(Order order, OrderBatch batch) {
                 || confirmed(intent.amount(), intent.reference(), true);
     }
 
-    /// Starts to return what the provider has for an order that was paid at pick-up or by transfer.
+    /// Starts to void or refund a duplicate online payment for an order paid at pick-up or by bank
+    /// transfer.
     ///
-    /// @return false if a call is under way, which may have looked before the money arrived
+    /// @return false if a provider request is in flight, which may have missed this payment
     private boolean returnSecondPayment(Payment offline, Intent intent) {
         if (intent.money() == Money.CAPTURED || intent.refunded() > 0) {
             noteSecondPayment(intent.amount(), intent.atProvider() > 0);
@@ -274,11 +276,10 @@ public record PaymentRules(Order order, OrderBatch batch) {
                 order.id(), new SecondPayment(order.id(), amount, isLeft, batch.now));
     }
 
-    /// Applies the news that the provider has reserved or taken money, before or after the
-    /// deadline. A payment counts if it *began* before the deadline, and [#start] refuses to begin
-    /// one later.
+    /// Applies a confirmed authorisation or capture, before or after the deadline. A payment counts
+    /// if it *began* before the deadline, which [#start] enforces.
     ///
-    /// @return false if the news cannot be applied yet, so that the provider has to repeat its
+    /// @return false if the confirmation cannot be applied yet, so the provider must retry its
     ///   webhook
     private boolean confirmed(long amount, @Nullable String reference, boolean isTaken) {
         var payment = batch.payments.find(order);
@@ -302,7 +303,7 @@ public record PaymentRules(Order order, OrderBatch batch) {
             return true;
         }
         if (payment.status() == PaymentStatus.RETURNING) {
-            // The call that is releasing the payment may have checked it before the money arrived.
+            // The in-flight request to void the payment may have read it before the money arrived.
             return false;
         }
         call(payment.returning(null, batch.now));
@@ -321,8 +322,8 @@ public record PaymentRules(Order order, OrderBatch batch) {
         }
     }
 
-    /// Starts the capture once the stock is committed. If the saga repeats its outcome, the payment
-    /// is already CAPTURING, and nothing changes.
+    /// Starts the capture once the stock is committed. Idempotent: a duplicate outcome finds the
+    /// payment already CAPTURING.
     @Internal
     public void capture() {
         var payment = batch.payments.find(order);
@@ -343,15 +344,15 @@ public record PaymentRules(Order order, OrderBatch batch) {
         }
     }
 
-    /// @param error in the provider's words
+    /// @param error the provider's error message
     private void end(CancelReason why, String error) {
         order.end(why, batch.askAgainAt());
         giveBack(error);
         batch.publish(OrderEvents.ended(order, null));
     }
 
-    /// Starts to return the money of an order that has ended. Even a failed payment is released,
-    /// because that closes the intent, and the provider then refuses a late authorisation.
+    /// Starts to void or refund an ended order's payment. Even a failed payment is voided: that
+    /// closes the intent, so the provider rejects a late authorisation.
     @Internal
     public void giveBack(@Nullable String error) {
         // An order that never had a payment deadline has no payment, so the query is skipped.
@@ -366,7 +367,7 @@ public record PaymentRules(Order order, OrderBatch batch) {
         }
     }
 
-    /// Makes an order paid whose money the provider has taken in a transaction that was lost.
+    /// Marks the order as paid when the database transaction that recorded its capture was lost.
     @Internal
     public void capturedUnnoticed(Intent intent) {
         var payment =
@@ -376,7 +377,7 @@ public record PaymentRules(Order order, OrderBatch batch) {
         captured(payment.knownAs(intent.reference()));
     }
 
-    /// Starts to return money of an ended order that only the provider has a record of.
+    /// Starts to void or refund an ended order's payment that only the provider has recorded.
     @Internal
     public void giveBackUnnoticed(Intent intent) {
         var payment = batch.payments.find(order);
@@ -391,8 +392,8 @@ public record PaymentRules(Order order, OrderBatch batch) {
         }
     }
 
-    /// Starts the payment's next step. The shop already has the money of an offline payment, so its
-    /// answer is known without a call.
+    /// Starts the payment's next step. An offline payment involves no provider, so its result is
+    /// applied immediately.
     private void call(Payment leased) {
         batch.payments.put(leased);
         if (leased.isOffline()) {

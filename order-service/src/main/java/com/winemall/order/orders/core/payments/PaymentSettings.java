@@ -6,17 +6,16 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /// @param chargeMin the smallest amount that the provider can charge, in minor units
-/// @param refundRetryDelay after the provider has refused a refund; six times as long after the
-///   next refusal
+/// @param refundRetryDelay the retry delay after a refused refund; multiplied by six after the next
+///   refusal
 @ConfigurationProperties("winemall.payments")
 public record PaymentSettings(
         @DefaultValue("100") long chargeMin, @DefaultValue("10m") Duration refundRetryDelay) {
 
-    /// The delay after the provider's first failure. It is doubled after each further one.
+    /// The initial retry delay, doubled after each failure (exponential backoff).
     public static final Duration RETRY_MIN = Duration.ofMillis(500);
 
-    /// The longest delay, and thus the longest time until a payment is retried after the provider
-    /// has recovered.
+    /// The backoff cap, which bounds how long a payment waits after the provider recovers.
     private static final Duration RETRY_MAX = Duration.ofSeconds(5);
 
     private static final int DOUBLINGS_MAX = 20;
@@ -34,7 +33,7 @@ public record PaymentSettings(
         }
     }
 
-    /// Returns whether the amount is either nothing or enough for the provider.
+    /// Returns whether the amount, in minor units, is zero or meets the provider's minimum charge.
     public boolean canCharge(long amount) {
         return amount == 0 || amount >= chargeMin;
     }

@@ -2,17 +2,17 @@ package com.winemall.order.orders.core.payments;
 
 /// The state of a payment, which implies its next step.
 public enum PaymentStatus {
-    /// The provider is being asked to authorise it.
+    /// The authorisation is in progress.
     AUTHORIZING,
     /// The attempt was declined or did not count, or the provider was unavailable.
     FAILED,
-    /// The money is reserved, or was charged at once. The saga has to commit the stock next.
+    /// The payment is authorised, or was charged immediately. The saga commits the stock next.
     AUTHORIZED,
-    /// The stock is committed; the provider is being asked for the money.
+    /// The stock is committed, and the capture is in progress.
     CAPTURING,
     CAPTURED,
-    /// The order has ended; the money is being released.
+    /// The order has ended, and the payment is being voided.
     RETURNING,
-    /// The money was released, or a refund is returning it. No further authorisation is possible.
+    /// The payment was voided or handed over to a refund. No further authorisation is possible.
     RETURNED
 }

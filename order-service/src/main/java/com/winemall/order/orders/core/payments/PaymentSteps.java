@@ -26,9 +26,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Makes the calls to the provider for each step of a payment. They are made outside any
-/// transaction, and [PaymentRules#applyAnswer] applies their answer. The provider recognises a
-/// repeated call by its key.
+/// Sends the provider requests for each payment step. They block and run outside any transaction;
+/// [PaymentRules#applyAnswer] then applies the response. Idempotency keys make retries safe.
 public record PaymentSteps(
         PaymentProvider provider, Attempts payments, PaymentMode mode, InstantSource clock) {
 
@@ -84,7 +83,7 @@ public record PaymentSteps(
         };
     }
 
-    /// An attempt that counted as failed may still have reserved or taken money (ADR 87).
+    /// An attempt treated as failed may still have been authorised or captured (ADR 87).
     private Answer closeEarlierAttempt(Payment offline) {
         if (offline.isFromTrialBefore(mode)) {
             return new Released();
@@ -114,10 +113,9 @@ public record PaymentSteps(
         return answer instanceof Refunded || answer instanceof RefundPending;
     }
 
-    /// Finds out what became of an authorisation whose answer was lost.
+    /// Recovers the result of an authorisation whose response was lost.
     private Authorization recover(Payment asked) {
-        // The payment is read again, because the call whose answer was lost may have stored the
-        // provider's reference.
+        // Reload the payment, because the earlier request may have stored the provider's reference.
         var payment = payments.find(asked.orderId()).filter(asked::isSameAttemptAs).orElse(asked);
         return switch (provider.find(payment.charge())) {
             case Intent intent ->
@@ -134,10 +132,9 @@ public record PaymentSteps(
                 : authorizeAgain(payment);
     }
 
-    /// Repeats the authorisation with the same idempotency key, so the provider treats a first call
-    /// that arrives late as the same call. That call may still reserve money after the repetition
-    /// was answered with [NotDone]. The next attempt then finds the money, or it is released when
-    /// the order ends.
+    /// Retries the authorisation with the same idempotency key, so the provider deduplicates a
+    /// delayed original. The original may still succeed after the retry returns [NotDone]. The next
+    /// attempt then finds that authorisation, or it is voided when the order ends.
     private Authorization authorizeAgain(Payment payment) {
         return clock.instant().isBefore(payment.authorizeUntil())
                 ? authorize(payment)

@@ -6,7 +6,7 @@ import java.time.Instant;
 /// Money that the provider has charged for an order which was paid at pick-up or by transfer. It
 /// was never revenue, so it is in no booking.
 ///
-/// @param amount in minor units
+/// @param amount the amount, in minor units
 /// @param isLeft whether the provider has not accepted its refund. Staff have to refund it if no
 ///   call to the provider is due.
 public record SecondPayment(OrderId orderId, long amount, boolean isLeft, Instant foundAt) {}

@@ -4,13 +4,12 @@ import com.winemall.contracts.CouponCode;
 import com.winemall.order.orders.core.Order;
 import org.jspecify.annotations.Nullable;
 
-/// What came with the request that placed an order.
+/// The checkout data submitted with an order.
 ///
-/// @param termsVersion of the merchant's terms that the customer was shown, or else that were in
-///   force
-/// @param confirmedAge the age that the customer has confirmed to have reached
-/// @param traceparent of the sampled trace in which the order was placed
-/// @param placedBy absent unless staff placed it at the customer's request
+/// @param termsVersion the version of the terms shown to the customer, or else of those in force
+/// @param confirmedAge the minimum age that the customer confirmed, in years
+/// @param traceparent the W3C trace context of the request, if it was sampled
+/// @param placedBy the staff member who placed the order for the customer, if any
 public record Checkout(
         @Nullable CouponCode couponCode,
         @Nullable String termsVersion,

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param delivery the rate of the order's zone. An order without an address has that of the shop's
 ///   own country, because the customer may choose delivery later.
-/// @param vat of the place that the order goes to. An order without an address has the shop's own.
-/// @param withdrawalDays for how many days the customer can return the wine
+/// @param vat the destination's VAT rate, or the shop's own for an order without an address
+/// @param withdrawalDays the return window, in days
 public record Conditions(DeliveryRate delivery, VatRate vat, int withdrawalDays) {
 
     public Conditions with(DeliveryRate rate) {

@@ -2,9 +2,9 @@ package com.winemall.order.orders.core.placement;
 
 /// How an order came to be placed.
 public enum OrderOrigin {
-    /// The customer ordered from the shelf.
+    /// The customer ordered from the catalogue.
     CHECKOUT,
-    /// A member of staff placed it for the customer, from the shelf or from an allocation.
+    /// Staff placed it for the customer, from the catalogue or an allocation.
     STAFF,
     /// The customer was admitted to a release at once.
     ADMISSION,
@@ -39,8 +39,8 @@ public enum OrderOrigin {
         };
     }
 
-    /// Returns whether the customer may be away when the order is placed. Such an order gets the
-    /// longer time to pay.
+    /// Returns whether the order may be placed while the customer is offline, which gives it the
+    /// longer payment window.
     public boolean isUnattended() {
         return switch (this) {
             case STAFF, WAITLIST, ALLOCATION_REQUEST, BALLOT -> true;

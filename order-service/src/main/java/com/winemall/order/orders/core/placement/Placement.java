@@ -9,9 +9,9 @@ import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// The part of an order that never changes.
+/// The immutable part of an order.
 ///
-/// @param waitUntil when the order leaves the backorder queue at the latest
+/// @param waitUntil the backorder's expiry time
 public record Placement(
         OrderId id, CustomerId customerId, Terms terms, Instant at, Instant waitUntil) {
 
@@ -26,7 +26,7 @@ public record Placement(
     ///   stock
     /// @param reservationWindow the time to pay if the customer may be away; absent for the shop's
     ///   default
-    /// @param minimumBottles that the sale demands for an order; 0 for no minimum
+    /// @param minimumBottles the sale's minimum bottles per order; 0 for no minimum
     public record Terms(
             OrderOrigin origin,
             WhenOutOfStock whenOutOfStock,

@@ -8,10 +8,11 @@ import org.jspecify.annotations.Nullable;
 /// The VAT that the prices of an order include (ADR 104).
 ///
 /// @param zone the name of the zone whose rate it is; null for the shop's own rate
-/// @param percent of the net price; null if the merchant had named no rate, and 0 for an export
+/// @param percent the rate as a percentage of the net price; null if the merchant had set none, and
+///   0 for an export
 public record VatRate(@Nullable String zone, @Nullable BigDecimal percent, boolean isExport) {
 
-    /// @param zone null for a pick-up, and for an order whose zone is not known
+    /// @param zone the delivery zone; null for a pick-up, or if it is unknown
     public static VatRate in(@Nullable DeliveryZone zone, Vat shop) {
         var ofShop = new VatRate(null, shop.percent(), false);
         if (zone == null || zone.vat() == null) {

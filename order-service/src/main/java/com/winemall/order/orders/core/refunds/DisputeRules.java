@@ -14,14 +14,16 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Stores the disputes of an order's payment, puts the order on hold, and publishes an event that
-/// tells staff about each new dispute. Another event tells that a dispute is lost.
+/// Records payment disputes and puts the order on hold. It publishes an event for each new dispute
+/// and each chargeback.
+///
+/// Not thread-safe. Use it only in the transaction that holds the order lock.
 public record DisputeRules(Order order, OrderBatch batch) {
 
     /// Stores the disputes that are new or have changed. A decision that staff have recorded is
     /// kept while the provider still reports the dispute as open.
     ///
-    /// @param reported as the provider has just listed them
+    /// @param reported the disputes that the provider currently reports
     public void update(List<Dispute> reported) {
         for (var dispute : reported) {
             var known = find(dispute.id()).orElse(null);
@@ -116,9 +118,8 @@ public record DisputeRules(Order order, OrderBatch batch) {
                 .findFirst();
     }
 
-    /// Returns what the bank has taken back, in minor units. If staff have recorded the decision,
-    /// the dispute may have the amount of the whole payment, because some providers name none. It
-    /// then counts only for the part of the payment that was not refunded.
+    /// Returns the chargeback amount, in minor units. Some providers report no amount, so a dispute
+    /// decided by staff may carry the full payment. Only the unrefunded part then counts.
     private long amountTakenBy(OrderDispute known) {
         if (!known.isLost()) {
             return 0;

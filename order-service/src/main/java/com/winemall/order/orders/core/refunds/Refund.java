@@ -26,18 +26,23 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// Money that a customer is to get back, and the rules for asking the provider. Pure: no clock and
-/// no I/O.
+/// A refund and its processing state.
 ///
-/// @param id the id of its adjustment, or the id of its order if it returns the money that was left
-///   when the order ended
-/// @param amount in minor units
-/// @param attempt from 1; the next one begins only after the provider has refused this one
-/// @param error the provider's last reason for not making the refund
-/// @param settlement how staff paid it, in their words for the customer
-/// @param settledBy the name of that member of staff
-/// @param since when it got its state, or its attempt began
-/// @param dueAt when [RefundSteps#next] is due
+/// @param id the refund ID; equals the order ID for the refund of the remaining balance when an
+///   order ends
+/// @param orderId the order ID
+/// @param amount the refund amount, in minor units of the shop's currency
+/// @param state the processing state. `ACCEPTED`: in progress at the provider. `HELD`: blocked by a
+///   dispute or an order in doubt. `DUE`: staff must repay an offline payment. `SETTLED`: paid
+///   manually. `SET_OFF`: offset against an unpaid balance. `CHARGED_BACK`: repaid by a chargeback
+/// @param attempt the attempt number, starting at 1. A new attempt starts only after the provider
+///   rejects the previous one
+/// @param error the provider's last failure reason
+/// @param settlement how staff paid a manually settled refund, as shown to the customer
+/// @param settledBy the name of the staff member who settled the refund
+/// @param requestedAt when the refund was requested
+/// @param since when the current state or attempt began
+/// @param dueAt when the next automatic processing step is due
 public record Refund(
         UUID id,
         OrderId orderId,
@@ -51,12 +56,12 @@ public record Refund(
         Instant since,
         @Nullable Instant dueAt) {
 
-    /// One instance has this long for a step. It is longer than the three calls to the provider
-    /// that a step may take.
+    /// One instance's lease on a step. It outlasts the three provider requests that a step may
+    /// need.
     public static final Duration LEASE = Duration.ofSeconds(20);
 
-    /// Payment companies limit the number of attempts to cancel a payment. Automatic attempts stop
-    /// early, so that staff can still try again.
+    /// Providers limit the attempts to cancel a payment. Automatic retries stop early, to leave
+    /// some for staff.
     private static final int ATTEMPTS_MAX = 3;
 
     private static final int RETRY_FACTOR = 6;
@@ -73,7 +78,7 @@ public record Refund(
 
     /// What the provider's record of the payment says about this refund.
     ///
-    /// @param disputes of the payment, with what staff have recorded about them
+    /// @param disputes the payment's disputes, including decisions recorded by staff
     /// @return empty if the refund still has to be requested from the provider
     Optional<RefundAnswer> answerIn(Intent intent, List<Dispute> disputes) {
         var made = madeIn(intent);
@@ -121,9 +126,9 @@ public record Refund(
         };
     }
 
-    /// Returns whether this partial refund may repeat one that the shop has lost the record of, or
-    /// that staff have made in the provider's dashboard: the provider has refunded more than the
-    /// shop's refunds explain. A further attempt is the decision of staff that it is another one.
+    /// Detects a possible duplicate partial refund: the provider has refunded more than the shop's
+    /// records explain, because a record was lost or staff used the provider's dashboard. A retry
+    /// by staff confirms that it is not a duplicate.
     ///
     /// @param ofOrder all refunds of the order
     public boolean mayBePaidAlready(Intent intent, Collection<Refund> ofOrder) {
@@ -160,7 +165,7 @@ public record Refund(
         return ofAttempt == 1 ? first : first + "-" + ofAttempt;
     }
 
-    /// The refund after an answer of the provider.
+    /// Returns the refund's next state for a provider response.
     public Refund after(RefundAnswer answer, PaymentSettings settings, Instant now) {
         return switch (answer) {
             case Refunded _ -> refunded(now);
@@ -192,7 +197,7 @@ public record Refund(
                 RefundState.REFUNDED, null, now, mayFail ? now.plus(Duration.ofDays(1)) : null);
     }
 
-    /// The provider is asked again after a tenth of the time that the refund has waited.
+    /// Polls with backoff: the next check comes after a tenth of the time already waited.
     private Refund waiting(RefundState to, @Nullable String reason, Instant now) {
         var tenth = Duration.between(to == state ? since : now, now).dividedBy(10);
         long delay =

@@ -16,13 +16,15 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// Applies the provider's answers and the decisions of staff to the refunds of an order. The
-/// customer is told when a refund succeeds, and staff are told when it fails.
+/// Applies provider responses and staff decisions to an order's refunds. The customer is notified
+/// of a success, and staff of a failure.
+///
+/// Not thread-safe. Use it only in the transaction that holds the order lock.
 public record RefundRules(Order order, OrderBatch batch) {
 
-    /// Requests a refund. This has no effect if a refund with this id exists.
+    /// Requests a refund. Idempotent by refund ID.
     ///
-    /// @param amount in minor units; 0 needs no refund
+    /// @param amount the amount in minor units; 0 needs no refund
     @Internal
     public void request(UUID id, long amount) {
         if (amount > 0 && find(id).isEmpty()) {
@@ -38,8 +40,8 @@ public record RefundRules(Order order, OrderBatch batch) {
         }
     }
 
-    /// Deducts refunds from the money that is missing, so that staff never pay back what they have
-    /// not received. If a refund is larger, its rest becomes the order's surplus.
+    /// Offsets refunds against the outstanding balance, so that staff never refund money they have
+    /// not received. Any excess becomes the order's surplus.
     @Internal
     public void setOff() {
         for (var refund : List.copyOf(batch.refunds.of(order))) {
@@ -50,8 +52,11 @@ public record RefundRules(Order order, OrderBatch batch) {
         }
     }
 
+    /// Applies the provider's response, with an optimistic concurrency check.
+    ///
     /// @param asked the refund as it was when the provider was called
-    /// @return empty if the refund's state or attempt has changed since; the answer is then ignored
+    /// @return the updated refund; empty if the response is stale, because the state or attempt has
+    ///   changed
     public Optional<Refund> answered(Refund asked, RefundAnswer answer) {
         return find(asked.id())
                 .filter(it -> it.state() == asked.state() && it.attempt() == asked.attempt())
@@ -67,7 +72,7 @@ public record RefundRules(Order order, OrderBatch batch) {
     /// settled, because the provider may still pay any other. No refund can be settled while a
     /// dispute is open.
     ///
-    /// @param words for the customer, about how it was paid
+    /// @param words the note that tells the customer how it was paid
     /// @param by the name of the member of staff
     /// @return empty if it cannot be settled
     public Optional<Refund> settle(UUID id, String words, String by) {
@@ -77,8 +82,7 @@ public record RefundRules(Order order, OrderBatch batch) {
                 .map(it -> change(it, it.settled(words, by, batch.now)));
     }
 
-    /// Deletes the words with which staff described how they paid a refund, because these often
-    /// name a bank account.
+    /// Erases the settlement notes, which often contain bank details.
     @Internal
     public void eraseNotes() {
         batch.refunds.of(order).stream()

@@ -2,7 +2,7 @@ package com.winemall.order.orders.core.refunds;
 
 /// The state of a refund.
 public enum RefundState {
-    /// The refund still has to be requested: the provider has not answered yet, or has refused an
+    /// The refund still has to be requested: the provider has not responded yet, or refused an
     /// earlier attempt.
     REQUESTED,
     /// The provider has accepted it, and the money is on its way.
@@ -20,7 +20,7 @@ public enum RefundState {
     SETTLED,
     /// It was deducted from money that the customer had not paid after all.
     SET_OFF,
-    /// The customer has the money from the bank, which took it back in a dispute.
+    /// The customer recovered the money through a chargeback.
     CHARGED_BACK;
 
     /// Whether the customer has the money.

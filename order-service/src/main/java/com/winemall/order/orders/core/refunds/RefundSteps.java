@@ -18,12 +18,11 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
-/// Makes the calls to the provider for a refund; [RefundRules#answered] applies their answer. The
-/// payment is looked up first, and the refund is requested only if the provider does not have it
-/// yet. A repeated call therefore never pays twice, even after the provider has forgotten its
-/// idempotency key.
+/// Sends the provider requests for a refund; [RefundRules#answered] applies the response. It looks
+/// up the payment first and skips a refund that already exists, so a retry never pays twice, even
+/// after the idempotency key has expired.
 ///
-/// @param disputes stores the reported disputes of an order, and returns all that are known
+/// @param disputes a function that stores an order's reported disputes and returns all known ones
 public record RefundSteps(
         PaymentProvider provider,
         PaymentMode mode,
@@ -32,7 +31,7 @@ public record RefundSteps(
     public static final String MAY_BE_PAID =
             "the provider has made a refund that the shop has no record of: if that is this one, record it as paid, and otherwise try again";
 
-    /// @param ofOrder reads all refunds of the order as they are now
+    /// @param ofOrder the supplier of the order's current refunds
     /// @param isInDoubt whether the order is in doubt, in which case no new refund is requested
     public RefundAnswer next(
             Refund refund,
@@ -61,8 +60,8 @@ public record RefundSteps(
         };
     }
 
-    /// The provider's record can show a refund that was requested while the record was being read.
-    /// That is no reason to alarm staff, so the step is repeated.
+    /// The provider's record may include a refund requested concurrently with the lookup. That race
+    /// should not alert staff, so the step is retried.
     ///
     /// @param before the order's refunds before the provider was asked
     /// @return empty if the shop's refunds explain all that the provider has refunded

@@ -3,10 +3,10 @@ package com.winemall.order.orders.core.refunds;
 import com.winemall.contracts.OrderId;
 import java.time.Instant;
 
-/// An entry in the ledger of the money that went back to customers. Entries are only added, so the
-/// accounts of a month that is over stay as they were.
+/// An entry in the ledger of money returned to customers. The ledger is append-only, so closed
+/// accounting periods never change.
 ///
-/// @param amount in minor units; negative if the entry reverses an earlier one
+/// @param amount the amount in minor units; negative for a reversal
 public record ReturnedMoney(Instant at, OrderId orderId, Kind kind, long amount) {
 
     public enum Kind {

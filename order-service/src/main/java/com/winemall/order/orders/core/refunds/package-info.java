@@ -1,4 +1,4 @@
-/// Money that goes back to a customer: refunds, disputes and chargebacks (ADR 41).
+/// Refunds, disputes and chargebacks (ADR 41).
 @NamedInterface("refunds")
 @NullMarked
 package com.winemall.order.orders.core.refunds;

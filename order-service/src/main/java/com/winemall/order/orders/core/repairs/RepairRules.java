@@ -21,20 +21,22 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Brings an order whose records may be wrong in line with the provider's record of its money once
-/// an operator has decided to keep it or to end it (ADR 69).
+/// Reconciles an inconsistent order with the provider's payment record, once an operator has
+/// decided to keep or end it (ADR 69).
+///
+/// Not thread-safe. Use it only in the transaction that holds the order lock.
 public record RepairRules(Order order, OrderBatch batch) {
 
     private static final String NOTE = "repair of a finding of the audit";
 
-    /// Returns the event from which a saga that is lost can be made again.
+    /// Returns the event from which a lost saga can be recreated.
     public OrderEvent.OrderPlaced placed() {
         return OrderEvents.placed(order, batch.settings);
     }
 
-    /// Tells what it takes to go on with this as a paid order. It changes nothing.
+    /// Returns the repair needed to keep this as a paid order. Has no side effects.
     ///
-    /// @param intent null if the provider has no payment for the order
+    /// @param intent the payment intent; null if the provider has none
     public Keeping keeping(@Nullable Intent intent) {
         var payment = batch.payments.find(order);
         var mode = batch.settings.mode();
@@ -71,7 +73,7 @@ public record RepairRules(Order order, OrderBatch batch) {
         return payment == null ? 0 : Math.max(0, intent.refunded() - payment.refunded());
     }
 
-    /// Goes on with this as a paid order. No money moves.
+    /// Keeps this as a paid order. No money moves.
     ///
     /// @param refunded the units that the stock has taken back for an unrecorded refund
     /// @param restocked whether these are for sale again
@@ -143,7 +145,7 @@ public record RepairRules(Order order, OrderBatch batch) {
     /// Cancels the order in any status, and returns all money that the provider has for it, even if
     /// the order has already ended.
     ///
-    /// @param message for the customer
+    /// @param message the message for the customer
     /// @return false if the order has left the shop; nothing has changed then
     public boolean end(@Nullable Intent intent, String message) {
         if (order.status().hasLeft()) {
@@ -165,10 +167,10 @@ public record RepairRules(Order order, OrderBatch batch) {
         NOT_POSSIBLE,
         AS_IT_IS,
 
-        /// The provider has taken the money, and the order does not know that.
+        /// The provider captured a payment that the order has not recorded.
         ACCEPT_PAYMENT,
 
-        /// The provider has refunded a part, and the order does not know that.
+        /// The provider made a partial refund that the order has not recorded.
         RECORD_REFUND
     }
 }

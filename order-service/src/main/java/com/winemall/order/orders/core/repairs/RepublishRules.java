@@ -26,8 +26,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-/// Makes the events of an order's mails again, in case they were lost. Nothing is changed or
-/// published.
+/// Reconstructs the events that trigger an order's emails, in case they were lost. Nothing is
+/// changed or published.
 public record RepublishRules(Order order, OrderBatch batch) {
 
     /// Returns the events, the oldest first.
@@ -115,8 +115,8 @@ public record RepublishRules(Order order, OrderBatch batch) {
         }
     }
 
-    /// Refunds of the same amount are numbered. The timeline tells refunds apart by their versions,
-    /// so each gets that of its adjustment, which no event about a refund has had.
+    /// Refunds of equal amounts are numbered. The timeline deduplicates refunds by version, so each
+    /// takes its adjustment's version, which no refund event has used.
     private void addRefunds(List<Republished> events) {
         var rules = new RefundRules(order, batch);
         Map<Long, Integer> counts = new HashMap<>();
@@ -163,7 +163,7 @@ public record RepublishRules(Order order, OrderBatch batch) {
                 });
     }
 
-    /// @param item the name of the event's mail in the audit's list `due-mails`
-    /// @param at when it happened
+    /// @param item the name of the event's email in the audit's `due-mails` list
+    /// @param at the event time
     public record Republished(String item, Instant at, OrderEvent event) {}
 }

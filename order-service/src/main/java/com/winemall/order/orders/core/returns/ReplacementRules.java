@@ -20,10 +20,11 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Sends bottles again at no charge, for example because they broke on their way. The replacement
-/// is an order of its own, which gets its stock from the saga, and is packed and sent like any
-/// other. The money stays with the first order, so that is the one to refund or to give wine back
-/// under.
+/// Sends free replacements, for example after breakage in transit. A replacement is a separate
+/// order that goes through the saga and fulfilment like any other. The payment stays with the
+/// original order, so refunds and returns apply to that one.
+///
+/// Not thread-safe. Use it only in the transaction that holds the order lock.
 public record ReplacementRules(Order order, OrderBatch batch) {
 
     /// Places the replacement. It goes to the same address or store as this order.
@@ -96,8 +97,8 @@ public record ReplacementRules(Order order, OrderBatch batch) {
                 .orElse(null);
     }
 
-    /// Returns whether this order is a replacement that must not leave the shop, because the first
-    /// order's bottles were refunded since, or the bank has or may take its money.
+    /// Returns whether this is a replacement that must not ship, because the original bottles were
+    /// refunded or the payment is disputed or charged back.
     @Internal
     public boolean isNoLongerPaidFor() {
         var id = order.replaces();

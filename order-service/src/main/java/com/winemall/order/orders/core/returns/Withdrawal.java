@@ -10,13 +10,20 @@ import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// Bottles of an order that the customer gives back. If only a part of them is received or
-/// refunded, that part keeps the id, and the others become a withdrawal of their own.
+/// A return. If only some units are received or refunded, they keep this ID and the remainder
+/// becomes a separate return.
 ///
-/// @param settledAt when they were refunded, or the request ended without that
-/// @param refundedInAdvance whether they were refunded, and staff still wait for them
-/// @param deduction what staff did not refund when they received them, in minor units
-/// @param reason as the customer has stated it, or as staff have corrected it
+/// @param id the return ID
+/// @param orderId the order ID
+/// @param productId the product ID
+/// @param name the wine's name
+/// @param quantity the number of units in the return
+/// @param status the return status. `ENDED` means closed without a refund
+/// @param requestedAt when the return was requested
+/// @param settledAt when the return was refunded or closed
+/// @param refundedInAdvance whether the units were refunded and have not yet been received
+/// @param deduction the amount withheld from the refund, in minor units of the shop's currency
+/// @param reason the return reason, as given by the customer or corrected by staff
 public record Withdrawal(
         UUID id,
         OrderId orderId,
@@ -75,7 +82,7 @@ public record Withdrawal(
                 reason);
     }
 
-    /// @param found by staff; null keeps the reason
+    /// @param found the reason determined by staff; null keeps the current one
     Withdrawal corrected(@Nullable ReturnReason found) {
         return new Withdrawal(
                 id,
@@ -134,11 +141,11 @@ public record Withdrawal(
 
     /// What staff record when bottles have come back.
     ///
-    /// @param quantity null for all that were announced
-    /// @param deduction from their refund, in minor units
+    /// @param quantity the units received; null for all units of the return
+    /// @param deduction the amount withheld from the refund, in minor units
     /// @param restock whether they are sold again
-    /// @param message for the customer, with the refund
-    /// @param reason null for the one that the customer has stated
+    /// @param message the message sent to the customer with the refund
+    /// @param reason the return reason; null keeps the customer's
     public record Receipt(
             @Nullable Integer quantity,
             long deduction,

@@ -9,11 +9,11 @@ import java.time.LocalDate;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// The period in which a customer can give wine back. It begins with the shipment, because the
-/// parcel may arrive long before staff record its receipt. Its end is computed from the recorded
-/// receipt, as consumer law prescribes. Closed days do not count.
+/// The return window. It opens on shipment, because the parcel may arrive long before staff record
+/// its receipt. Its end is computed from the recorded receipt, as consumer law prescribes, and
+/// excludes closed days.
 ///
-/// @param end null until the receipt is recorded
+/// @param end the deadline; null until the receipt is recorded
 public record WithdrawalPeriod(boolean hasBegun, @Nullable Instant end) {
 
     public static WithdrawalPeriod of(Order order, ConsumerLaw law, ClosedDays closed) {

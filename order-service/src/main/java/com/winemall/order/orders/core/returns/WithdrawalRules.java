@@ -20,8 +20,11 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// The customer first announces a return, and is refunded when staff have received the bottles.
-/// Staff may also refund them before that. Either way, each bottle is refunded and restocked once.
+/// The rules for returns. The customer requests a return and is refunded when staff receive the
+/// bottles, or earlier if staff choose. Either way, each bottle is refunded and restocked only
+/// once.
+///
+/// Not thread-safe. Use it only in the transaction that holds the order lock.
 public record WithdrawalRules(Order order, OrderBatch batch) {
 
     public Outcome request(ProductId product, int quantity, ReturnReason reason) {
@@ -64,8 +67,8 @@ public record WithdrawalRules(Order order, OrderBatch batch) {
                         batch.now));
     }
 
-    /// Records bottles that staff have received, and refunds them unless that was done in advance.
-    /// Staff go on waiting for the other bottles. A repeated call has no effect.
+    /// Records received bottles and refunds them, unless they were refunded in advance. The rest of
+    /// the return stays open. Idempotent.
     public Outcome receive(UUID id, Receipt receipt) {
         var withdrawal = get(id);
         int quantity = Objects.requireNonNullElse(receipt.quantity(), withdrawal.quantity());
@@ -138,7 +141,7 @@ public record WithdrawalRules(Order order, OrderBatch batch) {
     }
 
     private Outcome endAndTell(Withdrawal withdrawal, boolean isRefused, @Nullable String message) {
-        // Only staff can do without bottles that were refunded in advance. The refund stays.
+        // Only staff can waive the return of bottles refunded in advance. The refund stands.
         if (isRefused && withdrawal.refundedInAdvance()) {
             return done(withdrawal.ended(batch.now));
         }
@@ -165,7 +168,7 @@ public record WithdrawalRules(Order order, OrderBatch batch) {
         return order.bill().lineOf(product).withUnits(quantity).priced();
     }
 
-    /// Returns the units that the customer is giving back, and that are not refunded yet.
+    /// Returns the unrefunded units in open return requests.
     @Internal
     public List<OrderLine> announced() {
         return requested().stream().map(Withdrawal::units).toList();
@@ -201,9 +204,9 @@ public record WithdrawalRules(Order order, OrderBatch batch) {
 
     /// Records that announced units were refunded in another way than by their receipt.
     ///
-    /// @param parts from [#announcedAmong]
+    /// @param parts the result of [#announcedAmong]
     /// @param found the reason that staff have found; null keeps the customer's
-    /// @param inAdvance whether staff go on waiting for the bottles
+    /// @param inAdvance whether staff still expect the bottles
     @Internal
     public void refunded(List<Withdrawal> parts, @Nullable ReturnReason found, boolean inAdvance) {
         for (var part : parts) {

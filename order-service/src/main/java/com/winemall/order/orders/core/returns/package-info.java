@@ -1,4 +1,4 @@
-/// Wine that a customer gives back, which consumer law calls a withdrawal, and replacements.
+/// Returns (withdrawals, in consumer law) and replacements.
 @NamedInterface("returns")
 @NullMarked
 package com.winemall.order.orders.core.returns;
