@@ -14,17 +14,17 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $value }} dead letters of {{ $labels.topic }} are waiting in {{ $labels.service }} ({{ $labels.consumer }})"
-          runbook_url: docs/runbook.md#dead-letters
+          summary: "{{ $value }} dead letters from {{ $labels.topic }} are waiting in {{ $labels.service }} ({{ $labels.consumer }})"
+          runbook_url: docs/runbook.md#replay-dead-letters
       - alert: DeadLettersUncounted
         expr: absent(winemall_dead_letters)
         for: 5m
         labels:
           severity: warning
         annotations:
-          summary: "No service reports its number of dead letters"
-          runbook_url: docs/runbook.md#dead-letters
-  # Each invariant has a time series of its own, labelled with its id. So this one rule covers all
+          summary: "Dead-letter metrics are missing"
+          runbook_url: docs/runbook.md#replay-dead-letters
+  # Each invariant has its own time series, labelled with its id. So this one rule covers all
   # invariants, new ones included, and each can be silenced by its id.
   - name: audit
     rules:
@@ -37,7 +37,7 @@ groups:
         annotations:
           summary: "Invariant broken: {{ $labels.rule }}"
           description: "GET /api/audit lists the violations."
-          runbook_url: docs/runbook.md#the-audit-does-not-hold
+          runbook_url: docs/runbook.md#audit-failures
       - alert: AuditStale
         # Three intervals of 15 minutes (winemall.audit.schedule.interval).
         expr: min(winemall_audit_age_seconds) > 2700
@@ -45,15 +45,15 @@ groups:
           severity: ticket
         annotations:
           summary: "The last audit was {{ $value | humanizeDuration }} ago"
-          runbook_url: docs/runbook.md#the-audit-does-not-run
+          runbook_url: docs/runbook.md#audit-not-running
       - alert: AuditMissing
         expr: absent(winemall_audit_holds)
         for: 30m
         labels:
           severity: ticket
         annotations:
-          summary: "There is no audit result"
-          runbook_url: docs/runbook.md#the-audit-does-not-run
+          summary: "Audit results are missing"
+          runbook_url: docs/runbook.md#audit-not-running
   - name: mail-feedback
     rules:
       - alert: MailComplaints
@@ -61,8 +61,8 @@ groups:
         labels:
           severity: ticket
         annotations:
-          summary: "Recipients reported mails as spam; too many complaints suspend the SES account"
-          runbook_url: docs/runbook.md#an-address-gets-no-mails
+          summary: "Recipients reported emails as spam; too many complaints suspend the SES account"
+          runbook_url: docs/runbook.md#email-bounces-and-suppressions
   - name: pools
     rules:
       - alert: PoolDrift
@@ -72,26 +72,26 @@ groups:
           severity: page
         annotations:
           summary: "Redis and PostgreSQL differ by {{ $value }} units in a pool of {{ $labels.service }}; the pool is paused"
-          runbook_url: docs/runbook.md#a-sale-event-is-not-open
+          runbook_url: docs/runbook.md#release-not-open
   - name: servers
     rules:
       - alert: DatabaseRewound
-        # It stays until an operator resolves the data loss.
+        # Fires until an operator resolves the data loss.
         expr: max by (service) (winemall_database_rewound) > 0
         labels:
           severity: page
         annotations:
-          summary: "The database of {{ $labels.service }} has lost transactions that it had confirmed"
-          runbook_url: docs/runbook.md#a-database-has-lost-data
+          summary: "The {{ $labels.service }} database has lost committed transactions"
+          runbook_url: docs/runbook.md#database-data-loss
       - alert: ClocksDiffer
-        # Each instance has a clock of its own. A stock hold outlasts its payment deadline by only 15 s.
+        # Each instance has its own clock. A stock hold outlasts its payment deadline by only 15 s.
         expr: abs(winemall_clock_offset_seconds) > 2
         for: 1m
         labels:
           severity: page
         annotations:
-          summary: "The clocks of {{ $labels.server }} and {{ $labels.service }} {{ $labels.instance }} differ by {{ $value | humanizeDuration }}"
-          runbook_url: docs/runbook.md#clocks-differ
+          summary: "Clock skew between {{ $labels.server }} and {{ $labels.service }} {{ $labels.instance }} is {{ $value | humanizeDuration }}"
+          runbook_url: docs/runbook.md#clock-skew
   - name: processes
     rules:
       - alert: ServiceDown
@@ -105,8 +105,8 @@ groups:
         labels:
           severity: page
         annotations:
-          summary: "{{ $labels.job }} {{ $labels.instance }} does not respond"
-          runbook_url: docs/runbook.md#a-part-is-down
+          summary: "{{ $labels.job }} {{ $labels.instance }} is not responding"
+          runbook_url: docs/runbook.md#service-down
       - alert: ServiceGone
         # A service that Prometheus does not find has no metric `up`.
         expr: >-
@@ -122,7 +122,7 @@ groups:
           severity: page
         annotations:
           summary: "Prometheus finds no instance of {{ $labels.job }}"
-          runbook_url: docs/runbook.md#a-part-is-down
+          runbook_url: docs/runbook.md#service-down
       - alert: GatewayCircuitBreakerOpen
         # The circuit breaker opens for one second at a time, when half of the calls get no response. It is then half open
         # for up to 30 s, also if its instance was removed, so calls have to be failing, too.
@@ -133,8 +133,8 @@ groups:
         labels:
           severity: page
         annotations:
-          summary: "{{ $labels.name }} does not respond to the gateway"
-          runbook_url: docs/runbook.md#a-part-is-down
+          summary: "{{ $labels.name }} is not responding to the gateway"
+          runbook_url: docs/runbook.md#service-down
       - alert: GatewayErrors
         # More than the requests that fail because one process dies.
         expr: >-
@@ -144,8 +144,8 @@ groups:
         labels:
           severity: page
         annotations:
-          summary: "{{ $value | humanizePercentage }} of all requests to the gateway get a 5xx response"
-          runbook_url: docs/runbook.md#a-part-is-down
+          summary: "{{ $value | humanizePercentage }} of gateway requests return 5xx"
+          runbook_url: docs/runbook.md#service-down
       - alert: DatabaseConnectionsShort
         # Requests that wait for a connection get 503 after three seconds.
         expr: sum by (service, instance) (hikaricp_connections_pending) > 0
@@ -153,8 +153,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $value }} threads of {{ $labels.service }} wait for a database connection"
-          runbook_url: docs/runbook.md#database-connections-are-short
+          summary: "Connection pool exhausted: {{ $value }} threads are waiting in {{ $labels.service }}"
+          runbook_url: docs/runbook.md#connection-pool-exhausted
       - alert: RedisUnavailable
         # A failover is over before this fires. LimitsWithoutRedis covers the gateway.
         expr: min by (service) (winemall_redis_up{service!="gateway"}) == 0
@@ -163,15 +163,15 @@ groups:
           severity: page
         annotations:
           summary: "{{ $labels.service }} cannot write to Redis; entries or claims get 503"
-          runbook_url: docs/runbook.md#redis-is-lost
+          runbook_url: docs/runbook.md#redis-unavailable
       - alert: LimitsWithoutRedis
         expr: sum(increase(winemall_limits_local_total[1m])) > 0
         for: 1m
         labels:
           severity: warning
         annotations:
-          summary: "Each gateway applies the rate limits by itself: Redis does not respond"
-          runbook_url: docs/runbook.md#redis-is-lost
+          summary: "Redis is unavailable; gateways are using local rate limits"
+          runbook_url: docs/runbook.md#redis-unavailable
       - alert: GatewayOverloaded
         # Polls are shed in every large release; visitors should queue only briefly.
         expr: sum(winemall_waiting_room_visitors) > 0 or sum(increase(winemall_requests_shed_total{priority="BROWSING"}[1m])) > 0
@@ -179,16 +179,16 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "The gateway is overloaded, and queues new visitors or sheds catalogue requests"
-          runbook_url: docs/runbook.md#the-gateway-sheds-load
+          summary: "Gateway overloaded: queueing new visitors or shedding catalogue requests"
+          runbook_url: docs/runbook.md#gateway-overload-and-load-shedding
       - alert: LiveFeedLost
         expr: min(winemall_live_feed_connected) == 0
         for: 2m
         labels:
           severity: warning
         annotations:
-          summary: "A gateway gets no changes of orders, so its open pages are not updated"
-          runbook_url: docs/runbook.md#a-part-is-down
+          summary: "A gateway has lost the order feed; its live updates have stopped"
+          runbook_url: docs/runbook.md#service-down
   - name: sagas
     rules:
       - alert: SagasStuck
@@ -199,7 +199,7 @@ groups:
           severity: page
         annotations:
           summary: "{{ $value }} sagas are stuck: {{ $labels.reason }}"
-          runbook_url: docs/runbook.md#a-saga-is-stuck
+          runbook_url: docs/runbook.md#stuck-sagas
       - alert: SagasPausedForLong
         # The holds of paused sagas still expire.
         expr: max(winemall_sagas_stuck{reason="PAUSED"}) > 0
@@ -208,7 +208,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $value }} sagas are still paused by an operator"
-          runbook_url: docs/runbook.md#a-saga-is-stuck
+          runbook_url: docs/runbook.md#stuck-sagas
       - alert: SagaUndecidedForLong
         # Without replies a saga ends as OVERDUE after at most three and a half minutes.
         expr: max(winemall_sagas_oldest_age_seconds{state=~"ORDER_PENDING|CHECK_STOCK|APPLY_COUPON"}) > 300
@@ -216,15 +216,15 @@ groups:
           severity: page
         annotations:
           summary: "An order has been undecided for {{ $value | humanizeDuration }}"
-          runbook_url: docs/runbook.md#a-saga-is-stuck
+          runbook_url: docs/runbook.md#stuck-sagas
       - alert: SagasUncounted
         expr: absent(winemall_sagas_open)
         for: 2m
         labels:
           severity: warning
         annotations:
-          summary: "The number of open sagas is not reported"
-          runbook_url: docs/runbook.md#a-part-is-down
+          summary: "Saga metrics are missing"
+          runbook_url: docs/runbook.md#service-down
       - alert: OrdersOverdueOrStockLost
         # The shop causes these cancellations: a step took too long, or the stock was no longer held.
         expr: sum by (reason) (increase(winemall_saga_ended_total{reason=~"OVERDUE|STOCK_LOST"}[10m])) > 0
@@ -241,15 +241,15 @@ groups:
         labels:
           severity: page
         annotations:
-          summary: "A message of {{ $labels.service }} has been in the outbox for {{ $value | humanizeDuration }}"
-          runbook_url: docs/runbook.md#messages-stay-in-the-outbox
+          summary: "The oldest {{ $labels.service }} outbox message has been waiting for {{ $value | humanizeDuration }}"
+          runbook_url: docs/runbook.md#outbox-backlog
       - alert: OutboxParked
         expr: max by (service) (winemall_outbox_parked) > 0
         labels:
           severity: page
         annotations:
-          summary: "{{ $value }} messages of {{ $labels.service }} are parked after too many attempts"
-          runbook_url: docs/runbook.md#messages-stay-in-the-outbox
+          summary: "{{ $value }} outbox messages in {{ $labels.service }} are parked after exhausting their retries"
+          runbook_url: docs/runbook.md#outbox-backlog
       - alert: ConsumerBehind
         # One instance handles about 1,000 records a second, so this takes it ten seconds; and the lag
         # does not shrink.
@@ -260,16 +260,16 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.client_id }} is {{ $value }} records behind and does not catch up"
-          runbook_url: docs/runbook.md#a-consumer-is-behind
+          summary: "{{ $labels.client_id }} is {{ $value }} records behind and not catching up"
+          runbook_url: docs/runbook.md#kafka-consumer-lag
       - alert: PollsReplayed
         # Handling records one by one is many times slower, and means that a listener throws.
         expr: sum by (service, consumer) (increase(winemall_poll_replays_total[5m])) > 5
         labels:
           severity: warning
         annotations:
-          summary: "Polls of {{ $labels.consumer }} ({{ $labels.service }}) fail and are replayed record by record"
-          runbook_url: docs/runbook.md#a-consumer-is-behind
+          summary: "Batches in {{ $labels.consumer }} ({{ $labels.service }}) are failing and being replayed record by record"
+          runbook_url: docs/runbook.md#kafka-consumer-lag
   - name: payments
     rules:
       - alert: PaymentsUnanswered
@@ -278,15 +278,15 @@ groups:
         labels:
           severity: page
         annotations:
-          summary: "The payment provider has not answered for {{ $value }} payments"
-          runbook_url: docs/runbook.md#payments-do-not-settle
+          summary: "{{ $value }} payments are awaiting a provider response"
+          runbook_url: docs/runbook.md#stuck-payments
       - alert: BallotAwaitsBeacon
         expr: max(winemall_ballot_beacon_wait_seconds) > 600
         labels:
           severity: warning
         annotations:
-          summary: "The draw of a ballot has waited for the beacon for {{ $value | humanizeDuration }}"
-          runbook_url: docs/runbook.md#a-ballot-waits-for-the-beacon
+          summary: "A ballot draw has been waiting for the beacon for {{ $value | humanizeDuration }}"
+          runbook_url: docs/runbook.md#ballot-beacon-unavailable
       - alert: PaymentsDoNotMove
         # Open payments are retried at least every five seconds.
         expr: max by (status) (winemall_payment_oldest_age_seconds) > 60
@@ -294,22 +294,22 @@ groups:
           severity: page
         annotations:
           summary: "A payment has been in status {{ $labels.status }} for {{ $value | humanizeDuration }}"
-          runbook_url: docs/runbook.md#payments-do-not-settle
+          runbook_url: docs/runbook.md#stuck-payments
       - alert: PaymentKeyRefused
         expr: sum(increase(winemall_payment_key_refused_total[5m])) > 0
         labels:
           severity: page
         annotations:
-          summary: "The payment provider refuses our API key"
-          runbook_url: docs/runbook.md#payments-do-not-settle
+          summary: "The payment provider is rejecting the API key"
+          runbook_url: docs/runbook.md#stuck-payments
       - alert: PaymentProviderSilent
         expr: max(max_over_time(resilience4j_circuitbreaker_state{name="payment-provider",state="open"}[30s])) == 1
         for: 1m
         labels:
           severity: page
         annotations:
-          summary: "The payment provider does not respond"
-          runbook_url: docs/runbook.md#payments-do-not-settle
+          summary: "The payment provider is not responding"
+          runbook_url: docs/runbook.md#stuck-payments
       - alert: RefundsHang
         expr: >-
           max(winemall_payment_refunds_oldest_age_seconds{state="REQUESTED"}) > 300
@@ -317,15 +317,15 @@ groups:
         labels:
           severity: ticket
         annotations:
-          summary: "A refund has not moved for {{ $value | humanizeDuration }}"
-          runbook_url: docs/runbook.md#a-refund-hangs-or-has-failed
+          summary: "A refund has been stuck for {{ $value | humanizeDuration }}"
+          runbook_url: docs/runbook.md#stuck-or-failed-refunds
       - alert: RefundFailed
         expr: max(winemall_payment_refunds{state="FAILED"}) > 0
         labels:
           severity: ticket
         annotations:
-          summary: "{{ $value }} refunds have failed, and wait for staff"
-          runbook_url: docs/runbook.md#a-refund-hangs-or-has-failed
+          summary: "{{ $value }} refunds have failed and need staff action"
+          runbook_url: docs/runbook.md#stuck-or-failed-refunds
       - alert: InvoicesNotIssued
         expr: max(winemall_invoices_failing) > 0 or min(winemall_invoices_delay_seconds) > 900
         for: 15m
@@ -333,7 +333,7 @@ groups:
           severity: ticket
         annotations:
           summary: "Invoices or credit notes are not being issued"
-          runbook_url: docs/runbook.md#invoices-are-not-issued
+          runbook_url: docs/runbook.md#invoices-not-issued
       - alert: PaymentsDiffer
         expr: max(winemall_payment_differences) > 0
         for: 2m
@@ -341,14 +341,14 @@ groups:
           severity: page
         annotations:
           summary: "{{ $value }} payments differ from the provider's ledger"
-          runbook_url: docs/runbook.md#a-payment-differs-from-the-ledger
+          runbook_url: docs/runbook.md#payment-reconciliation-mismatch
       - alert: PaymentDisputed
         expr: max(winemall_payment_disputes) > 0
         labels:
           severity: ticket
         annotations:
           summary: "{{ $value }} payments are disputed"
-          runbook_url: docs/runbook.md#a-payment-is-disputed
+          runbook_url: docs/runbook.md#payment-disputes-and-chargebacks
   - name: stock
     rules:
       - alert: HoldsOverdue
@@ -358,44 +358,44 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $value }} expired holds are not removed"
-          runbook_url: docs/runbook.md#expired-holds-are-not-removed
+          summary: "{{ $value }} expired stock holds have not been removed"
+          runbook_url: docs/runbook.md#expired-stock-holds
       - alert: FactorySilent
-        # Calls are retried for longer than this.
+        # Requests are retried for longer than this.
         expr: max(max_over_time(resilience4j_circuitbreaker_state{name="factory",state="open"}[1m])) == 1
         for: 10m
         labels:
           severity: warning
         annotations:
-          summary: "The supplier does not respond"
-          runbook_url: docs/runbook.md#the-supplier-takes-no-orders
+          summary: "The supplier is not responding"
+          runbook_url: docs/runbook.md#supplier-orders-failing
   - name: mails
     rules:
       - alert: MailsOld
-        # Mails are sent within seconds, but 10,000 at once take twelve minutes at SES's 14 a second.
-        # Announcements, invitations, invoices and reminders of releases may be many more, and wait for all other mails.
+        # Emails are sent within seconds, but 10,000 at once take twelve minutes at SES's 14 a second.
+        # Announcements, invitations, invoices and release reminders are bulk email with lower priority.
         expr: max by (kind) (winemall_mail_oldest_age_seconds{kind!~"ANNOUNCEMENT|ACCOUNT_INVITATION|INVOICE_ISSUED|RELEASE_REMINDER"}) > 600
         for: 5m
         labels:
           severity: warning
         annotations:
-          summary: "A mail of kind {{ $labels.kind }} has been waiting for {{ $value | humanizeDuration }}"
-          runbook_url: docs/runbook.md#mails-do-not-leave
+          summary: "An email of kind {{ $labels.kind }} has been waiting for {{ $value | humanizeDuration }}"
+          runbook_url: docs/runbook.md#emails-not-sent
       - alert: MailsFailed
         expr: sum by (kind) (increase(winemall_mail_failed_total[10m])) > 0
         labels:
           severity: warning
         annotations:
-          summary: "{{ $value | humanize }} mails of kind {{ $labels.kind }} failed in ten minutes"
-          runbook_url: docs/runbook.md#mails-do-not-leave
+          summary: "{{ $value | humanize }} emails of kind {{ $labels.kind }} failed in ten minutes"
+          runbook_url: docs/runbook.md#emails-not-sent
       - alert: MailsInDoubt
         expr: max(winemall_mail_in_doubt) > 0
         for: 5m
         labels:
           severity: ticket
         annotations:
-          summary: "{{ $value }} mails are IN_DOUBT: an operator has to decide whether to send them again"
-          runbook_url: docs/runbook.md#mails-do-not-leave
+          summary: "{{ $value }} emails are IN_DOUBT; decide whether to resend them"
+          runbook_url: docs/runbook.md#emails-not-sent
   - name: webhooks
     rules:
       - alert: WebhooksFailing
@@ -404,8 +404,8 @@ groups:
         labels:
           severity: ticket
         annotations:
-          summary: "{{ $value }} webhook endpoints have not accepted events, which are given up after five days"
-          runbook_url: docs/runbook.md#a-webhook-fails
+          summary: "{{ $value }} webhook endpoints are failing; retries stop after five days"
+          runbook_url: docs/runbook.md#webhook-delivery-failures
   - name: sale-events
     rules:
       - alert: EntryResultsDropped
@@ -414,4 +414,4 @@ groups:
           severity: ticket
         annotations:
           summary: "{{ $value | humanize }} entry results are missing from the entry history"
-          runbook_url: docs/runbook.md#entry-results-are-dropped
+          runbook_url: docs/runbook.md#entry-results-dropped

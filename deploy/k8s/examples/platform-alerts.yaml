@@ -21,7 +21,7 @@ spec:
             severity: warning
           annotations:
             summary: "The last backup of the database {{ $labels.job }} failed, or is more than a day old"
-            runbook_url: docs/runbook.md#a-database-lacks-a-backup-or-a-replica
+            runbook_url: docs/runbook.md#backup-or-replication-failure
         - alert: DatabaseLogNotArchived
           # Until it is archived it uses disk space.
           expr: >-
@@ -31,8 +31,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: "The write-ahead log of the database {{ $labels.job }} is not archived"
-            runbook_url: docs/runbook.md#a-database-lacks-a-backup-or-a-replica
+            summary: "WAL archiving is failing for database {{ $labels.job }}"
+            runbook_url: docs/runbook.md#backup-or-replication-failure
         - alert: DatabaseCopyMissing
           # Commits wait for one of two replicas: without both no data can be written.
           expr: max by (job) (cnpg_pg_replication_streaming_replicas{namespace="winemall"}) < 2
@@ -41,7 +41,7 @@ spec:
             severity: warning
           annotations:
             summary: "The database {{ $labels.job }} has {{ $value }} of its 2 replicas"
-            runbook_url: docs/runbook.md#a-database-lacks-a-backup-or-a-replica
+            runbook_url: docs/runbook.md#backup-or-replication-failure
         - alert: DatabaseCopyBehind
           # Before it can take over, it has to apply the log it received.
           expr: max by (job, pod) (cnpg_pg_replication_lag{namespace="winemall"}) > 60
@@ -50,7 +50,7 @@ spec:
             severity: warning
           annotations:
             summary: "{{ $labels.pod }} is {{ $value | humanizeDuration }} behind its primary"
-            runbook_url: docs/runbook.md#a-database-lacks-a-backup-or-a-replica
+            runbook_url: docs/runbook.md#backup-or-replication-failure
     - name: disks
       rules:
         - alert: DiskNearlyFull
@@ -62,8 +62,8 @@ spec:
           labels:
             severity: page
           annotations:
-            summary: "{{ $value | humanizePercentage }} of the disk {{ $labels.persistentvolumeclaim }} is left"
-            runbook_url: docs/runbook.md#a-disk-is-nearly-full
+            summary: "Only {{ $value | humanizePercentage }} of volume {{ $labels.persistentvolumeclaim }} is free"
+            runbook_url: docs/runbook.md#low-disk-space
     - name: pods
       rules:
         - alert: PodNotReady
@@ -76,7 +76,7 @@ spec:
             severity: warning
           annotations:
             summary: "{{ $labels.pod }} is not ready"
-            runbook_url: docs/runbook.md#a-pod-of-kafka-or-valkey-is-lost
+            runbook_url: docs/runbook.md#kafka-or-valkey-pod-not-ready
     - name: releases
       rules:
         - alert: JobFails
@@ -88,8 +88,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: "The Job {{ $labels.job_name }} fails"
-            runbook_url: docs/runbook.md#a-release-does-not-get-through
+            summary: "Job {{ $labels.job_name }} is failing"
+            runbook_url: docs/runbook.md#stuck-rollout
         - alert: RolloutStuck
           # Set by Kubernetes when no instance becomes ready for ten minutes.
           expr: >-
@@ -99,8 +99,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: "New instances of {{ $labels.deployment }} do not become ready"
-            runbook_url: docs/runbook.md#a-release-does-not-get-through
+            summary: "Rollout of {{ $labels.deployment }} is stuck: new pods are not ready"
+            runbook_url: docs/runbook.md#stuck-rollout
     - name: certificates
       rules:
         - alert: KafkaCertificateEnds
@@ -112,8 +112,8 @@ spec:
           labels:
             severity: ticket
           annotations:
-            summary: "Kafka's {{ $labels.type }} ends in {{ $value | humanizeDuration }}, and was not renewed"
-            runbook_url: docs/runbook.md#kafkas-certificates-run-out
+            summary: "Kafka's {{ $labels.type }} expires in {{ $value | humanizeDuration }} and has not been renewed"
+            runbook_url: docs/runbook.md#kafka-certificates-expiring
         - alert: KafkaCertificateNotTaken
           # They are valid for 365 days, as are the services' own, and read at start only.
           expr: >-
@@ -123,8 +123,8 @@ spec:
           labels:
             severity: ticket
           annotations:
-            summary: "{{ $labels.service }} still uses the certificates from before their renewal"
-            runbook_url: docs/runbook.md#kafkas-certificates-run-out
+            summary: "{{ $labels.service }} has not loaded the renewed certificates"
+            runbook_url: docs/runbook.md#kafka-certificates-expiring
     - name: watching
       rules:
         - alert: PlatformUnwatched
@@ -138,8 +138,8 @@ spec:
           labels:
             severity: ticket
           annotations:
-            summary: "Metrics of backups, disks, certificates or pods are missing"
-            runbook_url: docs/runbook.md#backups-disks-certificates-or-pods-are-not-watched
+            summary: "Backup, disk, certificate or pod metrics are missing"
+            runbook_url: docs/runbook.md#platform-metrics-missing
 ---
 apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor

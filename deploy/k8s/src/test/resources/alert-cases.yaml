@@ -14,7 +14,7 @@ tests:
         eval_time: 2m
         exp_alerts:
           - exp_labels: {severity: warning, service: order-service, topic: order.outcomes, consumer: orders}
-            exp_annotations: {summary: "3 dead letters of order.outcomes are waiting in order-service (orders)"}
+            exp_annotations: {summary: "3 dead letters from order.outcomes are waiting in order-service (orders)"}
 
   - name: "DeadLettersUncounted: the last service stops reporting"
     interval: 1m
@@ -26,7 +26,7 @@ tests:
         eval_time: 7m
         exp_alerts:
           - exp_labels: {severity: warning}
-            exp_annotations: {summary: "No service reports its number of dead letters"}
+            exp_annotations: {summary: "Dead-letter metrics are missing"}
 
   - name: "AuditInvariantBroken: a rule that is broken for one run does not page, and one that stays broken does"
     interval: 1m
@@ -61,7 +61,7 @@ tests:
         eval_time: 30m
         exp_alerts:
           - exp_labels: {severity: ticket}
-            exp_annotations: {summary: "There is no audit result"}
+            exp_annotations: {summary: "Audit results are missing"}
 
   - name: "MailComplaints: bounces are no complaints"
     interval: 1m
@@ -74,7 +74,7 @@ tests:
         eval_time: 4m
         exp_alerts:
           - exp_labels: {severity: ticket}
-            exp_annotations: {summary: "Recipients reported mails as spam; too many complaints suspend the SES account"}
+            exp_annotations: {summary: "Recipients reported emails as spam; too many complaints suspend the SES account"}
 
   - name: "PoolDrift: a drift stays"
     interval: 1m
@@ -99,7 +99,7 @@ tests:
         eval_time: 91m
         exp_alerts:
           - exp_labels: {severity: page, service: product-service}
-            exp_annotations: {summary: "The database of product-service has lost transactions that it had confirmed"}
+            exp_annotations: {summary: "The product-service database has lost committed transactions"}
 
   - name: "ClocksDiffer: Redis is three minutes behind, and PostgreSQL within the limit"
     interval: 1m
@@ -112,7 +112,7 @@ tests:
         eval_time: 2m
         exp_alerts:
           - exp_labels: {severity: page, service: order-service, instance: a, server: Redis}
-            exp_annotations: {summary: "The clocks of Redis and order-service a differ by 3m 0s"}
+            exp_annotations: {summary: "Clock skew between Redis and order-service a is 3m 0s"}
 
   - name: "ServiceDown: a new instance that is still starting is ignored, and one that has answered before is not"
     interval: 1m
@@ -126,7 +126,7 @@ tests:
         eval_time: 5m
         exp_alerts:
           - exp_labels: {severity: page, job: winemall/gateway, instance: old}
-            exp_annotations: {summary: "winemall/gateway old does not respond"}
+            exp_annotations: {summary: "winemall/gateway old is not responding"}
 
   - name: "ServiceGone: one service loses its last instance"
     interval: 1m
@@ -161,7 +161,7 @@ tests:
         eval_time: 2m
         exp_alerts:
           - exp_labels: {severity: page, name: order-service}
-            exp_annotations: {summary: "order-service does not respond to the gateway"}
+            exp_annotations: {summary: "order-service is not responding to the gateway"}
 
   - name: "GatewayErrors: a tenth of the requests fails"
     interval: 30s
@@ -174,7 +174,7 @@ tests:
         eval_time: 5m
         exp_alerts:
           - exp_labels: {severity: page}
-            exp_annotations: {summary: "10% of all requests to the gateway get a 5xx response"}
+            exp_annotations: {summary: "10% of gateway requests return 5xx"}
 
   - name: "DatabaseConnectionsShort: threads keep waiting"
     interval: 1m
@@ -186,7 +186,7 @@ tests:
         eval_time: 2m
         exp_alerts:
           - exp_labels: {severity: warning, service: order-service, instance: a}
-            exp_annotations: {summary: "4 threads of order-service wait for a database connection"}
+            exp_annotations: {summary: "Connection pool exhausted: 4 threads are waiting in order-service"}
 
   - name: "RedisUnavailable: a failover passes, and an outage of one instance does not"
     interval: 15s
@@ -211,7 +211,7 @@ tests:
         eval_time: 4m
         exp_alerts:
           - exp_labels: {severity: warning}
-            exp_annotations: {summary: "Each gateway applies the rate limits by itself: Redis does not respond"}
+            exp_annotations: {summary: "Redis is unavailable; gateways are using local rate limits"}
 
   - name: "GatewayOverloaded: shed polls are normal, and shed catalogue requests are not"
     interval: 15s
@@ -224,7 +224,7 @@ tests:
         eval_time: 8m
         exp_alerts:
           - exp_labels: {severity: warning}
-            exp_annotations: {summary: "The gateway is overloaded, and queues new visitors or sheds catalogue requests"}
+            exp_annotations: {summary: "Gateway overloaded: queueing new visitors or shedding catalogue requests"}
 
   - name: "GatewayOverloaded: the waiting room does not empty"
     interval: 15s
@@ -236,7 +236,7 @@ tests:
         eval_time: 8m
         exp_alerts:
           - exp_labels: {severity: warning}
-            exp_annotations: {summary: "The gateway is overloaded, and queues new visitors or sheds catalogue requests"}
+            exp_annotations: {summary: "Gateway overloaded: queueing new visitors or shedding catalogue requests"}
 
   - name: "LiveFeedLost: one of two gateways has no feed"
     interval: 1m
@@ -249,7 +249,7 @@ tests:
         eval_time: 3m
         exp_alerts:
           - exp_labels: {severity: warning}
-            exp_annotations: {summary: "A gateway gets no changes of orders, so its open pages are not updated"}
+            exp_annotations: {summary: "A gateway has lost the order feed; its live updates have stopped"}
 
   - name: "SagasStuck: paused sagas do not page"
     interval: 1m
@@ -299,7 +299,7 @@ tests:
         eval_time: 3m
         exp_alerts:
           - exp_labels: {severity: warning}
-            exp_annotations: {summary: "The number of open sagas is not reported"}
+            exp_annotations: {summary: "Saga metrics are missing"}
 
   - name: "OrdersOverdueOrStockLost: only cancellations that the shop causes count"
     interval: 1m
@@ -324,7 +324,7 @@ tests:
         eval_time: 1m
         exp_alerts:
           - exp_labels: {severity: page, service: order-service}
-            exp_annotations: {summary: "A message of order-service has been in the outbox for 1m 15s"}
+            exp_annotations: {summary: "The oldest order-service outbox message has been waiting for 1m 15s"}
 
   - name: "OutboxParked: messages are parked"
     interval: 1m
@@ -336,7 +336,7 @@ tests:
         eval_time: 1m
         exp_alerts:
           - exp_labels: {severity: page, service: order-service}
-            exp_annotations: {summary: "2 messages of order-service are parked after too many attempts"}
+            exp_annotations: {summary: "2 outbox messages in order-service are parked after exhausting their retries"}
 
   - name: "ConsumerBehind: a consumer that catches up is left alone, and one that stands still is not"
     interval: 30s
@@ -348,7 +348,7 @@ tests:
         eval_time: 11m
         exp_alerts:
           - exp_labels: {severity: warning, service: product-service, client_id: stock}
-            exp_annotations: {summary: "stock is 20000 records behind and does not catch up"}
+            exp_annotations: {summary: "stock is 20000 records behind and not catching up"}
 
   - name: "PollsReplayed: one replay is harmless, and many are not"
     interval: 1m
@@ -360,7 +360,7 @@ tests:
         eval_time: 12m
         exp_alerts:
           - exp_labels: {severity: warning, service: product-service, consumer: stock}
-            exp_annotations: {summary: "Polls of stock (product-service) fail and are replayed record by record"}
+            exp_annotations: {summary: "Batches in stock (product-service) are failing and being replayed record by record"}
 
   - name: "PaymentsUnanswered: statuses add up, and instances do not"
     interval: 1m
@@ -374,7 +374,7 @@ tests:
         eval_time: 2m
         exp_alerts:
           - exp_labels: {severity: page}
-            exp_annotations: {summary: "The payment provider has not answered for 3 payments"}
+            exp_annotations: {summary: "3 payments are awaiting a provider response"}
 
   - name: "BallotAwaitsBeacon: a draw waits for more than ten minutes"
     interval: 1m
@@ -386,7 +386,7 @@ tests:
         eval_time: 1m
         exp_alerts:
           - exp_labels: {severity: warning}
-            exp_annotations: {summary: "The draw of a ballot has waited for the beacon for 10m 30s"}
+            exp_annotations: {summary: "A ballot draw has been waiting for the beacon for 10m 30s"}
 
   - name: "PaymentsDoNotMove: a payment stays in its status"
     interval: 1m
@@ -410,7 +410,7 @@ tests:
         eval_time: 3m
         exp_alerts:
           - exp_labels: {severity: page}
-            exp_annotations: {summary: "The payment provider refuses our API key"}
+            exp_annotations: {summary: "The payment provider is rejecting the API key"}
 
   - name: "PaymentProviderSilent: the breaker stays open"
     interval: 15s
@@ -422,7 +422,7 @@ tests:
         eval_time: 2m
         exp_alerts:
           - exp_labels: {severity: page}
-            exp_annotations: {summary: "The payment provider does not respond"}
+            exp_annotations: {summary: "The payment provider is not responding"}
 
   - name: "RefundsHang: an accepted refund may take days, and a requested one only minutes"
     interval: 1m
@@ -435,7 +435,7 @@ tests:
         eval_time: 1m
         exp_alerts:
           - exp_labels: {severity: ticket}
-            exp_annotations: {summary: "A refund has not moved for 6m 0s"}
+            exp_annotations: {summary: "A refund has been stuck for 6m 0s"}
 
   - name: "RefundFailed: refunds that are under way have not failed"
     interval: 1m
@@ -448,7 +448,7 @@ tests:
         eval_time: 1m
         exp_alerts:
           - exp_labels: {severity: ticket}
-            exp_annotations: {summary: "2 refunds have failed, and wait for staff"}
+            exp_annotations: {summary: "2 refunds have failed and need staff action"}
 
   - name: "InvoicesNotIssued: a failure that a retry mends does not count"
     interval: 1m
@@ -508,7 +508,7 @@ tests:
         eval_time: 3m
         exp_alerts:
           - exp_labels: {severity: warning}
-            exp_annotations: {summary: "4 expired holds are not removed"}
+            exp_annotations: {summary: "4 expired stock holds have not been removed"}
 
   - name: "FactorySilent: the breaker stays open for ten minutes"
     interval: 30s
@@ -520,7 +520,7 @@ tests:
         eval_time: 10m
         exp_alerts:
           - exp_labels: {severity: warning}
-            exp_annotations: {summary: "The supplier does not respond"}
+            exp_annotations: {summary: "The supplier is not responding"}
 
   - name: "MailsOld: a mail keeps waiting"
     interval: 1m
@@ -532,7 +532,7 @@ tests:
         eval_time: 6m
         exp_alerts:
           - exp_labels: {severity: warning, kind: PAID}
-            exp_annotations: {summary: "A mail of kind PAID has been waiting for 16m 0s"}
+            exp_annotations: {summary: "An email of kind PAID has been waiting for 16m 0s"}
 
   - name: "MailsFailed: mails begin to fail"
     interval: 1m
@@ -544,7 +544,7 @@ tests:
         eval_time: 30m
         exp_alerts:
           - exp_labels: {severity: warning, kind: PAID}
-            exp_annotations: {summary: "10 mails of kind PAID failed in ten minutes"}
+            exp_annotations: {summary: "10 emails of kind PAID failed in ten minutes"}
 
   - name: "MailsInDoubt: mails wait for a decision"
     interval: 1m
@@ -556,7 +556,7 @@ tests:
         eval_time: 6m
         exp_alerts:
           - exp_labels: {severity: ticket}
-            exp_annotations: {summary: "2 mails are IN_DOUBT: an operator has to decide whether to send them again"}
+            exp_annotations: {summary: "2 emails are IN_DOUBT; decide whether to resend them"}
 
   - name: "WebhooksFailing: endpoints stay down"
     interval: 1m
@@ -568,7 +568,7 @@ tests:
         eval_time: 61m
         exp_alerts:
           - exp_labels: {severity: ticket}
-            exp_annotations: {summary: "2 webhook endpoints have not accepted events, which are given up after five days"}
+            exp_annotations: {summary: "2 webhook endpoints are failing; retries stop after five days"}
 
   - name: "EntryResultsDropped: results are dropped"
     interval: 1m
@@ -619,7 +619,7 @@ tests:
         eval_time: 16m
         exp_alerts:
           - exp_labels: {severity: warning, job: orders}
-            exp_annotations: {summary: "The write-ahead log of the database orders is not archived"}
+            exp_annotations: {summary: "WAL archiving is failing for database orders"}
 
   - name: "DatabaseCopyMissing: one replica is gone; a replica reports 0"
     interval: 1m
@@ -657,7 +657,7 @@ tests:
         eval_time: 6m
         exp_alerts:
           - exp_labels: {severity: page, namespace: winemall, persistentvolumeclaim: orders-1}
-            exp_annotations: {summary: "10% of the disk orders-1 is left"}
+            exp_annotations: {summary: "Only 10% of volume orders-1 is free"}
 
   - name: "PodNotReady: a pod that is not scheduled reports no readiness"
     interval: 1m
@@ -685,7 +685,7 @@ tests:
         eval_time: 10m
         exp_alerts:
           - exp_labels: {severity: warning, job_name: broken}
-            exp_annotations: {summary: "The Job broken fails"}
+            exp_annotations: {summary: "Job broken is failing"}
 
   - name: "RolloutStuck: a rollout makes no progress"
     interval: 1m
@@ -697,7 +697,7 @@ tests:
         eval_time: 6m
         exp_alerts:
           - exp_labels: {severity: warning, deployment: gateway}
-            exp_annotations: {summary: "New instances of gateway do not become ready"}
+            exp_annotations: {summary: "Rollout of gateway is stuck: new pods are not ready"}
 
   - name: "KafkaCertificateEnds: a certificate has 24 days left"
     interval: 1m
@@ -709,7 +709,7 @@ tests:
         eval_time: 1h
         exp_alerts:
           - exp_labels: {severity: ticket, type: cluster_ca}
-            exp_annotations: {summary: "Kafka's cluster_ca ends in 24d 0h 0m 0s, and was not renewed"}
+            exp_annotations: {summary: "Kafka's cluster_ca expires in 24d 0h 0m 0s and has not been renewed"}
 
   - name: "KafkaCertificateNotTaken: one service was not restarted after a renewal; the gateway has no certificate"
     interval: 5m
@@ -724,7 +724,7 @@ tests:
         eval_time: 24h
         exp_alerts:
           - exp_labels: {severity: ticket, service: order-service}
-            exp_annotations: {summary: "order-service still uses the certificates from before their renewal"}
+            exp_annotations: {summary: "order-service has not loaded the renewed certificates"}
 
   - name: "PlatformUnwatched: the metrics of pods are missing"
     interval: 1m
@@ -738,4 +738,4 @@ tests:
         eval_time: 30m
         exp_alerts:
           - exp_labels: {severity: ticket, namespace: winemall}
-            exp_annotations: {summary: "Metrics of backups, disks, certificates or pods are missing"}
+            exp_annotations: {summary: "Backup, disk, certificate or pod metrics are missing"}
