@@ -18669,8 +18669,8 @@ components:
         value:
           type: integer
           format: int64
-          description: "The percentage for `PERCENT`, or the amount for `AMOUNT`,\
-            \ in minor units of the shop's currency."
+          description: "A whole percentage for `PERCENT` (10 means 10%). For `AMOUNT`,\
+            \ the amount in minor units of the shop's currency."
           minimum: 1
       required:
       - type
@@ -19116,8 +19116,8 @@ components:
           - integer
           - "null"
           format: int32
-          description: "The waiting room's admission rate, in customers per second;\
-            \ null resets it to the default."
+          description: "The waiting room's admission rate, in customers per second,\
+            \ or 0 for no limit; null resets it to the default."
         ballot:
           $ref: "#/components/schemas/BallotForm"
           description: "The ballot's schedule and rules, replaced as a whole."
@@ -19156,8 +19156,9 @@ components:
           - string
           - "null"
           format: duration
-          description: "The payment window for waitlist and allocation request orders,\
-            \ as an ISO 8601 duration; null resets it to the shop's default."
+          description: "The payment window for waitlist, ballot, allocation request\
+            \ and staff-placed orders, as an ISO 8601 duration; null resets it to\
+            \ the shop's default."
         perCustomer:
           type: integer
           format: int32
@@ -19293,8 +19294,8 @@ components:
         arrivalsPerSecond:
           type: integer
           format: int32
-          description: "The waiting room's admission rate, in customers per second;\
-            \ defaults to 2,000."
+          description: "The waiting room's admission rate, in customers per second,\
+            \ or 0 for no limit; defaults to 2,000."
         available:
           type: integer
           format: int32
@@ -19349,9 +19350,9 @@ components:
         paymentWindow:
           type: string
           format: duration
-          description: "The payment window for waitlist and allocation request orders,\
-            \ as an ISO 8601 duration; absent for the shop's default, which a release\
-            \ or ballot adopts when it opens."
+          description: "The payment window for waitlist, ballot, allocation request\
+            \ and staff-placed orders, as an ISO 8601 duration; absent for the shop's\
+            \ default, which a release or ballot adopts when it opens."
         perCustomer:
           type: integer
           format: int32
@@ -22121,8 +22122,8 @@ components:
         arrivalsPerSecond:
           type: integer
           format: int32
-          description: "The waiting room's admission rate, in customers per second;\
-            \ defaults to 2,000."
+          description: "The waiting room's admission rate, in customers per second,\
+            \ or 0 for no limit; defaults to 2,000."
           maximum: 1000000
           minimum: 0
         ballot:
@@ -22171,8 +22172,9 @@ components:
         paymentWindow:
           type: string
           format: duration
-          description: "The payment window for waitlist and allocation request orders,\
-            \ as an ISO 8601 duration; defaults to the shop's setting."
+          description: "The payment window for waitlist, ballot, allocation request\
+            \ and staff-placed orders, as an ISO 8601 duration; defaults to the shop's\
+            \ setting."
         perCustomer:
           type: integer
           format: int32
@@ -22540,8 +22542,8 @@ components:
           description: Whether the product is listed first on the home page.
         forSale:
           type: boolean
-          description: Whether the product accepts orders while published; defaults
-            to true.
+          description: Whether the product accepts orders while published; true for
+            a new product by default.
         grapes:
           type: array
           description: The grape varieties; empty if unknown. Requests may send a
@@ -23381,7 +23383,7 @@ components:
         position:
           type: integer
           format: int32
-          description: The position in the backorder queue.
+          description: "The position in the backorder queue, starting at 1."
         reason:
           type: string
           description: Why the order ended without being fulfilled.
@@ -24858,8 +24860,8 @@ components:
         zone:
           type: integer
           format: int32
-          description: The index of the matching zone; absent if an order would be
-            rejected.
+          description: The zero-based index of the matching zone; absent if an order
+            would be rejected.
       required:
       - valid
     PoolAudit:
@@ -25612,8 +25614,8 @@ components:
           description: Whether the product is listed first on the home page.
         forSale:
           type: boolean
-          description: Whether the product accepts orders while published; defaults
-            to true.
+          description: Whether the product accepts orders while published; true for
+            a new product by default.
         grapes:
           type: array
           description: The grape varieties; empty if unknown. Requests may send a
@@ -30008,8 +30010,8 @@ components:
         conflictsWith:
           type: integer
           format: int32
-          description: "The index of an overlapping zone, if neither zone is narrower\
-            \ than the other."
+          description: "The zero-based index of an overlapping zone, if neither zone\
+            \ is narrower than the other."
         postalCodes:
           type: array
           description: The parsed postal code patterns.

@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 /// A coupon's discount.
 ///
 /// @param type whether the discount is a fixed amount or a percentage
-/// @param value the percentage for `PERCENT`, or the amount for `AMOUNT`, in minor units of the
-///   shop's currency
+/// @param value a whole percentage for `PERCENT` (10 means 10%). For `AMOUNT`, the amount in minor
+///   units of the shop's currency
 /// @param max the cap on a percentage discount, in minor units of the shop's currency
 public record Discount(
         @NotNull Kind type, @NotNull @Min(1) Long value, @Min(1) @Nullable Long max) {

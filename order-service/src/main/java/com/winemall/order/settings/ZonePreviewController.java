@@ -131,8 +131,8 @@ class ZonePreviewController {
     /// The validation result for one delivery zone.
     ///
     /// @param postalCodes the parsed postal code patterns
-    /// @param conflictsWith the index of an overlapping zone, if neither zone is narrower than the
-    ///   other
+    /// @param conflictsWith the zero-based index of an overlapping zone, if neither zone is
+    ///   narrower than the other
     record ZonePreview(List<PostalCodeReading> postalCodes, @Nullable Integer conflictsWith) {}
 
     /// A parsed postal code pattern.
@@ -149,6 +149,6 @@ class ZonePreviewController {
     /// The delivery zone that matches a test destination.
     ///
     /// @param valid whether the postal code is valid in a customer's address
-    /// @param zone the index of the matching zone; absent if an order would be rejected
+    /// @param zone the zero-based index of the matching zone; absent if an order would be rejected
     record PlacePreview(boolean valid, @Nullable Integer zone) {}
 }

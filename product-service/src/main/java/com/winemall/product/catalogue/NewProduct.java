@@ -38,7 +38,8 @@ public record NewProduct(
 
     /// @param initialStock the initial number of units on hand; has no effect once the product
     ///   exists
-    /// @param forSale whether the product accepts orders while published; defaults to true
+    /// @param forSale whether the product accepts orders while published; true for a new product by
+    ///   default
     public record Availability(
             @NotNull @Min(0) @Max(STOCK_MAX) Integer initialStock, Boolean forSale) {
 

@@ -48,7 +48,7 @@ import org.jspecify.annotations.Nullable;
 /// @param paymentDueAt the payment deadline
 /// @param directPayment the offline payment details; present once payment at pick-up or by bank
 ///   transfer is selected
-/// @param position the position in the backorder queue
+/// @param position the position in the backorder queue, starting at 1
 /// @param eventId the sale ID; absent for catalogue orders
 /// @param minimumBottles the number of bottles that must remain if the customer cancels items;
 ///   absent if there is no minimum

@@ -25,12 +25,13 @@ import org.jspecify.annotations.Nullable;
 /// @param endsAt when the sale ends
 /// @param perCustomer the purchase limit per customer, counting paid and unpaid units
 /// @param hasWaitlist whether customers can join a waitlist once the release sells out
-/// @param arrivalsPerSecond the waiting room's admission rate, in customers per second; defaults to
-///   2,000
+/// @param arrivalsPerSecond the waiting room's admission rate, in customers per second, or 0 for no
+///   limit; defaults to 2,000
 /// @param tiers the access tiers, in opening order. Without tiers, the sale opens to all customers
 ///   at once
-/// @param paymentWindow the payment window for waitlist and allocation request orders, as an ISO
-///   8601 duration; absent for the shop's default, which a release or ballot adopts when it opens
+/// @param paymentWindow the payment window for waitlist, ballot, allocation request and
+///   staff-placed orders, as an ISO 8601 duration; absent for the shop's default, which a release
+///   or ballot adopts when it opens
 /// @param safeguards the protection against bots and duplicate accounts
 /// @param message the message in an allocation's offers, visible only to staff and listed customers
 /// @param paymentMethods the accepted payment methods; defaults to all of the shop's methods

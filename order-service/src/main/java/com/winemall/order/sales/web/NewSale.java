@@ -40,12 +40,12 @@ import org.jspecify.annotations.Nullable;
 /// @param perCustomer the purchase limit per customer, in units; defaults to 1
 /// @param waitingLine whether customers can join a waitlist once the release sells out; defaults to
 ///   false
-/// @param arrivalsPerSecond the waiting room's admission rate, in customers per second; defaults to
-///   2,000
+/// @param arrivalsPerSecond the waiting room's admission rate, in customers per second, or 0 for no
+///   limit; defaults to 2,000
 /// @param tiers the access tiers, in opening order. Without tiers, the sale opens to all customers
 ///   at once
-/// @param paymentWindow the payment window for waitlist and allocation request orders, as an ISO
-///   8601 duration; defaults to the shop's setting
+/// @param paymentWindow the payment window for waitlist, ballot, allocation request and
+///   staff-placed orders, as an ISO 8601 duration; defaults to the shop's setting
 /// @param safeguards the protection against bots and duplicate accounts
 /// @param kind the sale type; defaults to a release
 /// @param ballot the schedule and rules; ballots only

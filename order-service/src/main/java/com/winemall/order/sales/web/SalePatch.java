@@ -38,11 +38,11 @@ import org.jspecify.annotations.Nullable;
 /// @param endsAt when the sale ends
 /// @param perCustomer the purchase limit per customer, in units
 /// @param waitingLine whether customers can join a waitlist once the release sells out
-/// @param arrivalsPerSecond the waiting room's admission rate, in customers per second; null resets
-///   it to the default
+/// @param arrivalsPerSecond the waiting room's admission rate, in customers per second, or 0 for no
+///   limit; null resets it to the default
 /// @param tiers the access tiers; null opens the sale to all customers at once
-/// @param paymentWindow the payment window for waitlist and allocation request orders, as an ISO
-///   8601 duration; null resets it to the shop's default
+/// @param paymentWindow the payment window for waitlist, ballot, allocation request and
+///   staff-placed orders, as an ISO 8601 duration; null resets it to the shop's default
 /// @param safeguards the bot protection settings, replaced as a whole; null removes them
 /// @param ballot the ballot's schedule and rules, replaced as a whole
 /// @param message the message in an allocation's future offers; null removes it
