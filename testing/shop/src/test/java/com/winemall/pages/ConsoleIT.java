@@ -580,10 +580,13 @@ class ConsoleIT extends ConsoleTest {
         openAsAdministrator("/console/orders/" + order.id());
         var reason = Map.of("Reason", "restart");
 
+        page.getByLabel("Retry", new Page.GetByLabelOptions().setExact(true)).check();
         sendForm("Retry", "Retry now", reason);
         assertThat(page.getByText("Done: Retry.")).isVisible();
+        page.getByLabel("Pause", new Page.GetByLabelOptions().setExact(true)).check();
         sendForm("Pause", "Pause order", reason);
         assertThat(page.getByText("Done: Pause.")).isVisible();
+        page.getByLabel("Resume", new Page.GetByLabelOptions().setExact(true)).check();
         sendForm("Resume", "Resume order", reason);
         assertThat(page.getByText("Done: Resume.")).isVisible();
 
