@@ -23,6 +23,7 @@ import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /// Compares `docs/openapi.yaml` with the running shop.
 @Tag("nightly")
@@ -85,10 +86,22 @@ class GeneratedClientIT {
             assertThat(part.at(section).properties())
                     .isNotEmpty()
                     .allSatisfy(entry ->
-                            assertThat(entry.getValue())
+                            assertThat(withoutJavadoc(entry.getValue()))
                                     .as(entry.getKey())
-                                    .isEqualTo(whole.at(section).get(entry.getKey())));
+                                    .isEqualTo(
+                                            withoutJavadoc(whole.at(section).get(entry.getKey()))));
         }
+    }
+
+    /// Keeps only the operations' descriptions: a running service has no Javadoc (ADR 43).
+    private static JsonNode withoutJavadoc(JsonNode node) {
+        if (node instanceof ObjectNode object
+                && node.path("description").isString()
+                && !node.has("operationId")) {
+            object.remove("description");
+        }
+        node.forEach(GeneratedClientIT::withoutJavadoc);
+        return node;
     }
 
     private static String paidOrder(String customer) {
