@@ -84,31 +84,32 @@ final class JavadocDescriptions implements ModelConverter, OpenApiCustomizer, Pa
             javadoc.of(type).summary().ifPresent(schema::setDescription);
         }
         if (schema.getProperties() != null) {
-            schema.getProperties()
-                    .replaceAll((name, field) ->
-                            field.getDescription() != null
-                                    ? field
-                                    : copyOf(field)
-                                            .description(
-                                                    ofProperty(type, name)
-                                                            .or(() -> ofTranslation(type, name))
-                                                            .or(() -> ofSetting(type, name))
-                                                            .orElse(null)));
+            schema.getProperties().replaceAll((name, field) -> described(field, type, name));
         }
     }
 
+    private Schema<?> described(Schema<?> field, Class<?> type, String name) {
+        if (field.getDescription() != null) {
+            return field;
+        }
+        var text =
+                ofProperty(type, name)
+                        .or(() -> ofTranslation(type, name))
+                        .or(() -> ofSetting(type, name));
+        return copyOf(field).description(text.orElse(null));
+    }
+
     private Optional<String> ofProperty(Class<?> type, String name) {
+        return javadoc.of(type).param(name).or(() -> ofJacksonProperty(type, name));
+    }
+
+    /// Finds a property that is renamed, unwrapped, or not a record component.
+    private Optional<String> ofJacksonProperty(Class<?> type, String name) {
         var mapper = Json31.mapper();
-        var properties =
-                mapper.getSerializationConfig()
-                        .introspect(mapper.constructType(type))
-                        .findProperties();
-        return javadoc.of(type)
-                .param(name)
-                .or(() ->
-                        properties.stream()
-                                .flatMap(it -> ofProperty(type, name, it).stream())
-                                .findFirst());
+        var bean = mapper.getSerializationConfig().introspect(mapper.constructType(type));
+        return bean.findProperties().stream()
+                .flatMap(it -> ofProperty(type, name, it).stream())
+                .findFirst();
     }
 
     private Optional<String> ofProperty(
