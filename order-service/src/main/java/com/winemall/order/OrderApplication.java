@@ -1,10 +1,10 @@
 package com.winemall.order;
 
-import com.winemall.order.orders.core.OrderSettings;
-import com.winemall.order.orders.core.OrderTimes;
-import com.winemall.order.orders.core.fulfilment.FulfilmentSettings;
-import com.winemall.order.orders.core.payments.PaymentMode;
+import com.winemall.order.orders.core.order.FulfilmentSettings;
+import com.winemall.order.orders.core.order.OrderTimes;
 import com.winemall.order.orders.core.payments.PaymentSettings;
+import com.winemall.order.orders.core.provider.PaymentMode;
+import com.winemall.order.orders.core.rules.OrderSettings;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.RetentionPeriods;
 import com.winemall.settings.ShopUrl;

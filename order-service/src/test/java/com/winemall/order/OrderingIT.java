@@ -16,7 +16,7 @@ import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.order.OrderEvent.OrderCancelRequested;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
 import com.winemall.contracts.order.OrderEvent.PaymentTimedOut;
-import com.winemall.order.orders.core.OrderTimes;
+import com.winemall.order.orders.core.order.OrderTimes;
 import com.winemall.test.SlowConsumer;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTokens;

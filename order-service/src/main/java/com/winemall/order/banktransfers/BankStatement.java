@@ -1,6 +1,6 @@
 package com.winemall.order.banktransfers;
 
-import com.winemall.order.orders.core.offlinepayments.MoneyEntry;
+import com.winemall.order.orders.core.order.MoneyEntry;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Currency;

@@ -2,7 +2,7 @@ package com.winemall.order.banktransfers;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.order.Order;
 import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;

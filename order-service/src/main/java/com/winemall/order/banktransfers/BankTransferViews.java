@@ -6,7 +6,7 @@ import com.winemall.order.banktransfers.BankTransfer.MatchedBy;
 import com.winemall.order.banktransfers.BankTransfer.Obstacle;
 import com.winemall.order.banktransfers.BankTransfer.State;
 import com.winemall.order.orders.SeparationOfDuties;
-import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.order.Order;
 import java.math.BigDecimal;
 import java.time.Clock;
 import java.time.Instant;

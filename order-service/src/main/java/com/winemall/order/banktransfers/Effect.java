@@ -1,7 +1,7 @@
 package com.winemall.order.banktransfers;
 
-import com.winemall.order.orders.core.Order;
-import com.winemall.order.orders.core.offlinepayments.MoneyEntry;
+import com.winemall.order.orders.core.order.MoneyEntry;
+import com.winemall.order.orders.core.order.Order;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;

@@ -6,7 +6,7 @@ import com.winemall.contracts.TransferReference;
 import com.winemall.order.banktransfers.BankTransfer.MatchedBy;
 import com.winemall.order.orders.OrderList;
 import com.winemall.order.orders.Orders;
-import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.shop.Members;
 import com.winemall.starter.web.Caller;
 import java.util.ArrayList;

@@ -9,7 +9,7 @@ import com.winemall.order.banktransfers.BankTransfer.Obstacle;
 import com.winemall.order.banktransfers.BankTransfer.State;
 import com.winemall.order.banktransfers.BankTransfer.Upload;
 import com.winemall.order.banktransfers.OrderMatcher.Named;
-import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.order.Order;
 import com.winemall.settings.BankAccount;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.starter.IdGenerator;

@@ -2,8 +2,8 @@ package com.winemall.order.banktransfers;
 
 import com.winemall.contracts.order.OrderEvent.MoneyRecorded;
 import com.winemall.order.orders.OrderBatchListener;
-import com.winemall.order.orders.core.OrderBatch;
-import com.winemall.order.orders.core.offlinepayments.MoneyEntry;
+import com.winemall.order.orders.core.order.MoneyEntry;
+import com.winemall.order.orders.core.rules.OrderBatch;
 import java.util.Objects;
 import org.springframework.stereotype.Component;
 

@@ -2,7 +2,7 @@ package com.winemall.order.fulfilment;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.order.orders.OrderList;
-import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.order.Order;
 import io.github.resilience4j.ratelimiter.RateLimiter;
 import io.github.resilience4j.ratelimiter.RateLimiterConfig;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package com.winemall.order.fulfilment;
 
-import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
-import com.winemall.order.orders.core.fulfilment.FulfilmentRules.Outcome;
+import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.core.rules.FulfilmentRules.Outcome;
 import com.winemall.order.orders.web.NewFulfilment;
 import com.winemall.order.orders.web.OrderProblem;
 import com.winemall.starter.web.CommonProblem;

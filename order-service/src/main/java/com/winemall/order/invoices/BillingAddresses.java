@@ -5,7 +5,7 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.order.Order;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;

@@ -5,7 +5,7 @@ import static com.winemall.starter.database.jdbc.SqlTimes.instant;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.core.payments.PaymentMode;
+import com.winemall.order.orders.core.provider.PaymentMode;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package com.winemall.order.invoices;
 
 import com.winemall.order.orders.Orders;
 import com.winemall.order.orders.SeparationOfDuties;
-import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.web.NoStaffDecision;
 import com.winemall.order.orders.web.OrderAccess;
 import com.winemall.settings.CurrentSettings;

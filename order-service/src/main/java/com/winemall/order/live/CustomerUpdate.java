@@ -2,8 +2,8 @@ package com.winemall.order.live;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.order.live.Frame.Kind;
-import com.winemall.order.orders.core.Order;
-import com.winemall.order.orders.core.OrderStatus;
+import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.web.OrderView;
 import java.util.List;
 import java.util.UUID;

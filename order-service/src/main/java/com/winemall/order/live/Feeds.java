@@ -4,7 +4,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.OrderChangeListener;
 import com.winemall.order.orders.Orders;
-import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.order.Order;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;

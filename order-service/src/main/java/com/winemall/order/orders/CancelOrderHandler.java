@@ -1,10 +1,10 @@
 package com.winemall.order.orders;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.core.CancellationOutcome;
-import com.winemall.order.orders.core.LockedOrder;
-import com.winemall.order.orders.core.Order;
-import com.winemall.order.orders.core.OrderStatus;
+import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.core.order.OrderStatus;
+import com.winemall.order.orders.core.rules.CancellationOutcome;
+import com.winemall.order.orders.core.rules.LockedOrder;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;

@@ -2,8 +2,8 @@ package com.winemall.order.orders;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.core.LockedOrder;
-import com.winemall.order.orders.core.OrderBatch;
+import com.winemall.order.orders.core.rules.LockedOrder;
+import com.winemall.order.orders.core.rules.OrderBatch;
 import com.winemall.starter.database.commit.CommitOwner;
 import com.winemall.starter.database.commit.GroupCommit;
 import com.winemall.starter.database.commit.Linger;

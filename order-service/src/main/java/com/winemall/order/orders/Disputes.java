@@ -2,7 +2,7 @@ package com.winemall.order.orders;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.core.payments.PaymentProvider.Dispute;
+import com.winemall.order.orders.core.provider.PaymentProvider.Dispute;
 import com.winemall.order.orders.core.refunds.OrderDispute;
 import java.util.List;
 import java.util.Set;

@@ -2,7 +2,7 @@ package com.winemall.order.orders;
 
 import com.winemall.contracts.reply.ExtensionReply;
 import com.winemall.contracts.reply.WinnerTold;
-import com.winemall.order.orders.core.OrderBatch;
+import com.winemall.order.orders.core.rules.OrderBatch;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;

@@ -1,6 +1,6 @@
 package com.winemall.order.orders;
 
-import com.winemall.order.orders.core.OrderBatch;
+import com.winemall.order.orders.core.rules.OrderBatch;
 
 /// Lets other features react to a batch, in the transaction that has stored it.
 public interface OrderBatchListener {

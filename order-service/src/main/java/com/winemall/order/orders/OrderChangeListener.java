@@ -2,7 +2,7 @@ package com.winemall.order.orders;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.order.Order;
 
 /// Is notified of every change of an order by any instance. Changes may arrive twice and out of
 /// order; the version tells which is newer. Calls come one after the other.

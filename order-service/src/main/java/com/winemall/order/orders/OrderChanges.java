@@ -2,7 +2,7 @@ package com.winemall.order.orders;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.order.Order;
 import com.winemall.starter.IdGenerator;
 import com.winemall.starter.database.commit.AfterCommit;
 import com.winemall.starter.database.pubsub.ChannelListener;

@@ -2,8 +2,8 @@ package com.winemall.order.orders;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PaymentMethod;
-import com.winemall.order.orders.core.Order;
-import com.winemall.order.orders.core.OrderStatus;
+import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.spreadsheets.DateRange;
 import java.text.Normalizer;
 import java.time.Instant;

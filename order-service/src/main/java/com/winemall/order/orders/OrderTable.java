@@ -1,6 +1,6 @@
 package com.winemall.order.orders;
 
-import com.winemall.order.orders.core.OrderBatch;
+import com.winemall.order.orders.core.rules.OrderBatch;
 import java.util.List;
 
 /// A table whose rows belong to orders, and change only while their order is locked.

@@ -6,7 +6,7 @@ import static com.winemall.starter.messaging.outbox.SagaConsumer.OUTCOMES;
 import static com.winemall.starter.messaging.outbox.SagaConsumer.REPLIES;
 import static com.winemall.starter.messaging.outbox.SagaConsumer.STOCK;
 
-import com.winemall.order.orders.core.OrderStatus;
+import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.starter.jobs.PollingJob;
 import com.winemall.starter.messaging.outbox.ResendWatermark;
 import com.winemall.starter.messaging.outbox.ResendWatermarkFactory;

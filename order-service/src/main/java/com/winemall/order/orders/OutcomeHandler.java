@@ -3,7 +3,7 @@ package com.winemall.order.orders;
 import com.winemall.contracts.Topic;
 import com.winemall.contracts.Topics;
 import com.winemall.contracts.outcome.OrderOutcome;
-import com.winemall.order.orders.core.OrderBatch;
+import com.winemall.order.orders.core.rules.OrderBatch;
 import com.winemall.starter.messaging.Outgoing;
 import com.winemall.starter.messaging.PollListener;
 import com.winemall.starter.messaging.Received;

@@ -1,6 +1,6 @@
 package com.winemall.order.orders;
 
-import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.order.Order;
 import org.jspecify.annotations.Nullable;
 
 /// Is told the mailbox of the customer who pays an order. Only the customer's access token contains

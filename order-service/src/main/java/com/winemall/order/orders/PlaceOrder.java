@@ -1,7 +1,7 @@
 package com.winemall.order.orders;
 
 import com.winemall.contracts.Bottles;
-import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.shop.Holiday;
 import com.winemall.starter.web.idempotency.StoredAnswer;
 import java.time.Instant;

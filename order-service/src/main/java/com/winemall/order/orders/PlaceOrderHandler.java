@@ -2,8 +2,8 @@ package com.winemall.order.orders;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.PlaceOrder.Outcome;
-import com.winemall.order.orders.core.Order;
-import com.winemall.order.orders.core.placement.OrderOrigin;
+import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.core.order.OrderOrigin;
 import com.winemall.order.shop.Holiday;
 import com.winemall.order.shop.Holidays;
 import com.winemall.starter.database.commit.CommitOwner;

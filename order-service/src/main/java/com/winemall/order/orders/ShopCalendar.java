@@ -1,6 +1,6 @@
 package com.winemall.order.orders;
 
-import com.winemall.order.orders.core.deadlines.ClosedDays;
+import com.winemall.order.orders.core.fulfilment.ClosedDays;
 import com.winemall.order.shop.Holiday;
 import com.winemall.order.shop.Holidays;
 import java.time.Instant;

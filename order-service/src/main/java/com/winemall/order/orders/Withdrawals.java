@@ -1,6 +1,6 @@
 package com.winemall.order.orders;
 
-import com.winemall.order.orders.core.returns.Withdrawal;
+import com.winemall.order.orders.core.refunds.Withdrawal;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;

@@ -1,13 +1,13 @@
 package com.winemall.order.payments;
 
 import com.winemall.order.orders.CheckoutCommits;
-import com.winemall.order.orders.core.LockedOrder;
-import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.payments.Payment;
-import com.winemall.order.orders.core.payments.PaymentProvider.Answer;
-import com.winemall.order.orders.core.payments.PaymentProvider.CaptureRefused;
-import com.winemall.order.orders.core.payments.PaymentProvider.Rejected;
-import com.winemall.order.orders.core.payments.PaymentProvider.Unknown;
+import com.winemall.order.orders.core.provider.PaymentProvider.Answer;
+import com.winemall.order.orders.core.provider.PaymentProvider.CaptureRefused;
+import com.winemall.order.orders.core.provider.PaymentProvider.Rejected;
+import com.winemall.order.orders.core.provider.PaymentProvider.Unknown;
+import com.winemall.order.orders.core.rules.LockedOrder;
 import com.winemall.starter.database.commit.GroupCommit;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package com.winemall.order.sales;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.SaleId;
-import com.winemall.order.orders.core.OrderStatus;
+import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.sales.core.AllocationLogEntry;
 import java.time.Instant;
 import java.util.List;

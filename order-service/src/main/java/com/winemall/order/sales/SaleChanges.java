@@ -11,7 +11,7 @@ import com.winemall.order.orders.OrderBatches;
 import com.winemall.order.orders.PackSizes;
 import com.winemall.order.orders.PlaceOrderHandler;
 import com.winemall.order.orders.ShopCalendar;
-import com.winemall.order.orders.core.OrderTimes;
+import com.winemall.order.orders.core.order.OrderTimes;
 import com.winemall.order.sales.core.Leftover;
 import com.winemall.order.sales.core.LockedOffer;
 import com.winemall.order.sales.core.LockedSale;

@@ -2,8 +2,8 @@ package com.winemall.order.settings;
 
 import com.winemall.order.orders.Orders;
 import com.winemall.order.orders.core.fulfilment.StoreId;
-import com.winemall.order.orders.core.payments.PaymentProvider;
 import com.winemall.order.orders.core.payments.PaymentSettings;
+import com.winemall.order.orders.core.provider.PaymentProvider;
 import com.winemall.settings.DeliveryZone;
 import com.winemall.settings.Look;
 import com.winemall.settings.PickupOffer;

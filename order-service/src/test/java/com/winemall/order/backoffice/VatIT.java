@@ -13,7 +13,7 @@ import com.winemall.order.Shop;
 import com.winemall.order.backoffice.statement.Booking;
 import com.winemall.order.backoffice.statement.MoneyMovements;
 import com.winemall.order.orders.OrderBatches;
-import com.winemall.order.orders.core.LockedOrder;
+import com.winemall.order.orders.core.rules.LockedOrder;
 import com.winemall.spreadsheets.XlsxWriter;
 import com.winemall.starter.settings.SettingsReadModel;
 import com.winemall.test.TestClock;

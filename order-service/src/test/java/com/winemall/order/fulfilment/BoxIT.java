@@ -8,7 +8,7 @@ import com.winemall.order.Answer;
 import com.winemall.order.Client;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
-import com.winemall.order.orders.core.fulfilment.BoxRules;
+import com.winemall.order.orders.core.rules.BoxRules;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.web.server.LocalServerPort;

@@ -22,7 +22,7 @@ import com.winemall.order.ShortenedTimeouts;
 import com.winemall.order.orders.OrderLimits;
 import com.winemall.order.orders.Orders;
 import com.winemall.order.orders.PlaceOrder.Outcome;
-import com.winemall.order.orders.core.payments.PaymentProvider.Money;
+import com.winemall.order.orders.core.provider.PaymentProvider.Money;
 import com.winemall.order.payments.RememberingProvider;
 import com.winemall.order.sales.KnownMembers;
 import com.winemall.starter.settings.SettingsReadModel;

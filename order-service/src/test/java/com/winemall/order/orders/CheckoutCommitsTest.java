@@ -7,8 +7,8 @@ import static com.winemall.order.orders.core.StoredOrder.anOrder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.order.orders.CheckoutCommits.Step;
-import com.winemall.order.orders.core.OrderStatus;
-import com.winemall.order.orders.core.payments.PaymentProvider.Declined;
+import com.winemall.order.orders.core.order.OrderStatus;
+import com.winemall.order.orders.core.provider.PaymentProvider.Declined;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -4,7 +4,7 @@ import static com.winemall.order.orders.WireNames.CONVERSIONS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.winemall.order.orders.core.OrderStatus;
+import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.sales.core.AllocationLogEntry.Action;
 import org.junit.jupiter.api.Test;
 import org.springframework.core.convert.ConversionFailedException;

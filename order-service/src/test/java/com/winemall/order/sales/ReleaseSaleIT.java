@@ -43,7 +43,7 @@ import com.winemall.order.Saga;
 import com.winemall.order.Shop;
 import com.winemall.order.ShortenedTimeouts;
 import com.winemall.order.live.GatewayFeed;
-import com.winemall.order.orders.core.OrderTimes;
+import com.winemall.order.orders.core.order.OrderTimes;
 import com.winemall.order.sales.core.SaleTimes;
 import com.winemall.order.sales.entry.EntryHistory;
 import com.winemall.order.sales.web.EntryWarmUp;

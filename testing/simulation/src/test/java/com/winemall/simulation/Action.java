@@ -1,7 +1,7 @@
 package com.winemall.simulation;
 
-import com.winemall.order.orders.core.Order;
-import com.winemall.order.orders.core.OrderStatus;
+import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.core.order.OrderStatus;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;

@@ -1,16 +1,16 @@
 package com.winemall.simulation;
 
-import com.winemall.order.orders.core.payments.Charge;
-import com.winemall.order.orders.core.payments.PaymentProvider;
-import com.winemall.order.orders.core.payments.PaymentProvider.Authorization;
-import com.winemall.order.orders.core.payments.PaymentProvider.Capture;
-import com.winemall.order.orders.core.payments.PaymentProvider.Found;
-import com.winemall.order.orders.core.payments.PaymentProvider.NotDone;
-import com.winemall.order.orders.core.payments.PaymentProvider.RefundAnswer;
-import com.winemall.order.orders.core.payments.PaymentProvider.RefundRequest;
-import com.winemall.order.orders.core.payments.PaymentProvider.Release;
-import com.winemall.order.orders.core.payments.PaymentProvider.Unknown;
-import com.winemall.order.orders.core.payments.PaymentToken;
+import com.winemall.order.orders.core.provider.Charge;
+import com.winemall.order.orders.core.provider.PaymentProvider;
+import com.winemall.order.orders.core.provider.PaymentProvider.Authorization;
+import com.winemall.order.orders.core.provider.PaymentProvider.Capture;
+import com.winemall.order.orders.core.provider.PaymentProvider.Found;
+import com.winemall.order.orders.core.provider.PaymentProvider.NotDone;
+import com.winemall.order.orders.core.provider.PaymentProvider.RefundAnswer;
+import com.winemall.order.orders.core.provider.PaymentProvider.RefundRequest;
+import com.winemall.order.orders.core.provider.PaymentProvider.Release;
+import com.winemall.order.orders.core.provider.PaymentProvider.Unknown;
+import com.winemall.order.orders.core.provider.PaymentToken;
 import com.winemall.simulation.SimulatedProvider.Card;
 import java.net.URI;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package com.winemall.simulation;
 
-import com.winemall.order.orders.core.deadlines.ClosedDays.Period;
+import com.winemall.order.orders.core.fulfilment.ClosedDays.Period;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;

@@ -1,7 +1,7 @@
 package com.winemall.simulation;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.order.Order;
 import java.util.UUID;
 import java.util.stream.Stream;
 

@@ -1,7 +1,7 @@
 package com.winemall.simulation;
 
 import com.winemall.contracts.CancelReason;
-import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.order.Order;
 import java.util.List;
 import java.util.stream.IntStream;
 

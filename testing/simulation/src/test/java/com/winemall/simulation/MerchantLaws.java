@@ -3,15 +3,16 @@ package com.winemall.simulation;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.order.backoffice.statement.Booking;
-import com.winemall.order.orders.core.Order;
-import com.winemall.order.orders.core.OrderStatus;
-import com.winemall.order.orders.core.adjustments.Adjustment;
+import com.winemall.order.orders.core.billing.Adjustment;
 import com.winemall.order.orders.core.billing.AmountOwed;
 import com.winemall.order.orders.core.fulfilment.FulfilmentHold;
-import com.winemall.order.orders.core.payments.PaymentProvider.DisputeStatus;
-import com.winemall.order.orders.core.placement.OrderOrigin;
+import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.core.order.OrderOrigin;
+import com.winemall.order.orders.core.order.OrderStatus;
+import com.winemall.order.orders.core.pricing.VatRate;
+import com.winemall.order.orders.core.provider.PaymentProvider.DisputeStatus;
 import com.winemall.order.orders.core.refunds.RefundState;
-import com.winemall.order.orders.core.returns.Withdrawal;
+import com.winemall.order.orders.core.refunds.Withdrawal;
 import com.winemall.order.sales.core.SaleKind;
 import java.time.Duration;
 import java.util.Comparator;
@@ -477,7 +478,7 @@ final class MerchantLaws {
         for (var goods : box.orders()) {
             var notes = goods.notes();
             var due = owed.get(notes.id);
-            long vat = AmountOwed.vatIn(due.amount(), order(notes).conditions().vatPercent());
+            long vat = VatRate.vatIn(due.amount(), order(notes).conditions().vatPercent());
             require(
                     due.amount() == shop.cost(notes) && (!isBooked(box) || vat == shop.vat(notes)),
                     SAME,
@@ -883,7 +884,7 @@ final class MerchantLaws {
             long vat = there.stream().mapToLong(Booking::vat).sum();
             require(
                     gross == (each.country().equals(place.country()) ? kept : 0)
-                            && vat == AmountOwed.vatIn(gross, each.vatPercent()),
+                            && vat == VatRate.vatIn(gross, each.vatPercent()),
                     DESTINATION,
                     "%s is for %s. Of its %,d, the books have %,d with VAT of %,d for %s.",
                     notes,

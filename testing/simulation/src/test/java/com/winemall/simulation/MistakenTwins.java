@@ -5,10 +5,10 @@ import static com.winemall.simulation.StaffActions.STAFF;
 
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.PaymentMethod;
-import com.winemall.order.orders.core.Order;
-import com.winemall.order.orders.core.offlinepayments.MoneyEntry;
-import com.winemall.order.orders.core.offlinepayments.OfflinePaymentRules.Choice;
-import com.winemall.order.orders.core.offlinepayments.OfflinePaymentRules.NewEntry;
+import com.winemall.order.orders.core.order.MoneyEntry;
+import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.core.rules.OfflinePaymentRules.Choice;
+import com.winemall.order.orders.core.rules.OfflinePaymentRules.NewEntry;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;

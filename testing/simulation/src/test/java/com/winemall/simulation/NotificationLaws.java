@@ -11,7 +11,7 @@ import com.winemall.notification.content.MailContent;
 import com.winemall.notification.content.OrderMail;
 import com.winemall.notification.order.SimulatedMails;
 import com.winemall.notification.webhook.SimulatedWebhooks;
-import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.web.OrderView;
 import java.time.Duration;
 import java.time.Instant;

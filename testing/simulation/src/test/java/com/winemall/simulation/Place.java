@@ -1,8 +1,8 @@
 package com.winemall.simulation;
 
 import com.winemall.contracts.DeliveryPrice;
-import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
+import com.winemall.order.orders.core.order.Order;
 import com.winemall.settings.DeliveryZone;
 import com.winemall.settings.Tariff;
 import com.winemall.settings.ZoneVat;

@@ -2,7 +2,7 @@ package com.winemall.simulation;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.SaleId;
-import com.winemall.order.orders.core.placement.OrderOrigin;
+import com.winemall.order.orders.core.order.OrderOrigin;
 import com.winemall.order.sales.core.BallotEntry;
 import com.winemall.order.sales.core.BallotTerms;
 import com.winemall.order.sales.core.NewAllocationList;

@@ -5,7 +5,7 @@ import com.winemall.contracts.Message;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.order.SaleNotice;
 import com.winemall.contracts.reply.AllotmentReply;
-import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.sales.core.Ballot;
 import com.winemall.order.sales.core.BallotEntry;
 import com.winemall.order.sales.core.BallotEntryRules;

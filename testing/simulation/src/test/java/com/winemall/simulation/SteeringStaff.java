@@ -3,11 +3,12 @@ package com.winemall.simulation;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ReturnReason;
-import com.winemall.order.orders.core.LockedOrder;
-import com.winemall.order.orders.core.Order;
-import com.winemall.order.orders.core.OrderStatus;
-import com.winemall.order.orders.core.adjustments.AdjustOrder;
-import com.winemall.order.orders.core.billing.LineItem;
+import com.winemall.order.orders.core.billing.AdjustOrder;
+import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.core.order.OrderStatus;
+import com.winemall.order.orders.core.pricing.AmountFor;
+import com.winemall.order.orders.core.pricing.LineItem;
+import com.winemall.order.orders.core.rules.LockedOrder;
 import com.winemall.order.sales.core.BallotEntry;
 import com.winemall.order.sales.core.BallotEntryRules;
 import com.winemall.order.sales.core.BallotTerms;
@@ -143,7 +144,7 @@ record SteeringStaff(Random random, SimulatedSale sale, SimulatedOrders orders, 
                                 "Asked for",
                                 null,
                                 random.nextBoolean(),
-                                new AdjustOrder.AmountFor.WholeOrder(),
+                                new AmountFor.WholeOrder(),
                                 false,
                                 random.nextBoolean() ? ReturnReason.CHANGED_MIND : null));
     }

@@ -2,7 +2,7 @@ package com.winemall.simulation;
 
 import static com.winemall.simulation.Action.in;
 
-import com.winemall.order.orders.core.OrderStatus;
+import com.winemall.order.orders.core.order.OrderStatus;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;

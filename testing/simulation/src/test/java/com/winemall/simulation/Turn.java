@@ -1,8 +1,8 @@
 package com.winemall.simulation;
 
 import com.winemall.contracts.ReturnReason;
-import com.winemall.order.orders.core.LockedOrder;
-import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.core.rules.LockedOrder;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;

@@ -2,9 +2,10 @@ package com.winemall.simulation;
 
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.ReturnReason;
-import com.winemall.order.orders.core.Order;
-import com.winemall.order.orders.core.adjustments.AdjustOrder;
+import com.winemall.order.orders.core.billing.AdjustOrder;
 import com.winemall.order.orders.core.fulfilment.Shipment;
+import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.core.pricing.AmountFor;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -97,7 +98,7 @@ final class TwinHistory {
                             "A reason",
                             null,
                             true,
-                            new AdjustOrder.AmountFor.WholeOrder(),
+                            new AmountFor.WholeOrder(),
                             false,
                             reason);
             for (int left = bottles.count(wine); left > 0; left--) {

@@ -15,7 +15,7 @@ import com.winemall.order.backoffice.customer.Participation.Attempt;
 import com.winemall.order.backoffice.customer.Participation.OfferedShare;
 import com.winemall.order.backoffice.customer.Participation.Result;
 import com.winemall.order.orders.Orders;
-import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.web.OrderView;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -5,7 +5,7 @@ import com.winemall.order.backoffice.workbooks.Workbooks;
 import com.winemall.order.orders.OrderList;
 import com.winemall.order.orders.OrderList.Search;
 import com.winemall.order.orders.Orders;
-import com.winemall.order.orders.core.OrderStatus;
+import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.web.OrderView;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.spreadsheets.CsvWriter;

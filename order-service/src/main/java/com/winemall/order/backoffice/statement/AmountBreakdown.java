@@ -2,8 +2,8 @@ package com.winemall.order.backoffice.statement;
 
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ProductId;
-import com.winemall.order.orders.core.billing.Bill;
-import com.winemall.order.orders.core.billing.LineItem;
+import com.winemall.order.orders.core.pricing.Bill;
+import com.winemall.order.orders.core.pricing.LineItem;
 import java.math.BigInteger;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package com.winemall.order.backoffice.statement;
 
-import com.winemall.order.orders.core.billing.AmountOwed;
+import com.winemall.order.orders.core.pricing.VatRate;
 import java.math.BigDecimal;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +21,7 @@ public final class IncludedVat {
     public long add(long gross) {
         long before = vatSoFar;
         grossSoFar += gross;
-        vatSoFar = AmountOwed.vatIn(grossSoFar, percent);
+        vatSoFar = VatRate.vatIn(grossSoFar, percent);
         return vatSoFar - before;
     }
 }

@@ -7,7 +7,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.SaleId;
 import com.winemall.order.backoffice.statement.Booking.Kind;
-import com.winemall.order.orders.core.billing.Bill;
+import com.winemall.order.orders.core.pricing.Bill;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package com.winemall.order.backoffice.statement;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.core.offlinepayments.MoneyEntry;
+import com.winemall.order.orders.core.order.MoneyEntry;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 

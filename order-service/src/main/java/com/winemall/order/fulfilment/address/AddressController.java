@@ -3,7 +3,7 @@ package com.winemall.order.fulfilment.address;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.fulfilment.address.AddressSearch.Answer;
 import com.winemall.order.fulfilment.address.EarlierAddresses.EarlierAddress;
-import com.winemall.order.orders.core.OrderSettings;
+import com.winemall.order.orders.core.rules.OrderSettings;
 import com.winemall.settings.PostalCodeFormat;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;

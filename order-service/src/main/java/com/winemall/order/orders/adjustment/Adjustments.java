@@ -8,10 +8,10 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.OrderTable;
-import com.winemall.order.orders.core.adjustments.Adjustment;
-import com.winemall.order.orders.core.adjustments.AdjustmentId;
-import com.winemall.order.orders.core.billing.Bill;
-import com.winemall.order.orders.core.billing.LineItem;
+import com.winemall.order.orders.core.billing.Adjustment;
+import com.winemall.order.orders.core.billing.AdjustmentId;
+import com.winemall.order.orders.core.pricing.Bill;
+import com.winemall.order.orders.core.pricing.LineItem;
 import com.winemall.starter.database.jdbc.SqlTable;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -1,7 +1,7 @@
 package com.winemall.order.orders.adjustment;
 
 import com.winemall.contracts.ProductId;
-import com.winemall.order.orders.core.adjustments.Adjustment;
+import com.winemall.order.orders.core.billing.Adjustment;
 import com.winemall.order.orders.core.refunds.Refund;
 import com.winemall.order.orders.core.refunds.RefundState;
 import com.winemall.starter.web.Caller;

@@ -6,7 +6,7 @@ import com.winemall.order.orders.Orders;
 import com.winemall.order.orders.Payments;
 import com.winemall.order.orders.Refunds;
 import com.winemall.order.orders.adjustment.RefundView;
-import com.winemall.order.orders.core.adjustments.Adjustment;
+import com.winemall.order.orders.core.billing.Adjustment;
 import com.winemall.order.orders.core.payments.Payment;
 import com.winemall.order.orders.core.payments.PaymentStatus;
 import com.winemall.order.orders.core.refunds.Refund;

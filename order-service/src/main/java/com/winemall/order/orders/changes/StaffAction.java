@@ -1,6 +1,6 @@
 package com.winemall.order.orders.changes;
 
-import com.winemall.order.orders.core.OrderStatus;
+import com.winemall.order.orders.core.order.OrderStatus;
 import java.time.Instant;
 
 /// An audit log entry for an order change made by a staff member or an API key.

@@ -4,7 +4,7 @@ import static com.winemall.order.orders.web.OrderProblem.refused;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.Orders;
-import com.winemall.order.orders.core.deadlines.ExtensionRules.Outcome;
+import com.winemall.order.orders.core.rules.ExtensionRules.Outcome;
 import com.winemall.order.orders.web.CustomerAction;
 import com.winemall.order.orders.web.LongHolds;
 import com.winemall.order.orders.web.OrderAccess;

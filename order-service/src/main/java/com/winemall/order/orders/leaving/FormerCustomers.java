@@ -10,7 +10,7 @@ import com.winemall.contracts.user.UserEvent.CustomerLeft;
 import com.winemall.firstcome.admission.AccountDeletions;
 import com.winemall.order.orders.OrderBatches;
 import com.winemall.order.orders.RaisedLimits;
-import com.winemall.order.orders.core.LockedOrder;
+import com.winemall.order.orders.core.rules.LockedOrder;
 import com.winemall.settings.RetentionPeriods;
 import com.winemall.starter.database.PersonalDataEraser;
 import java.time.Clock;

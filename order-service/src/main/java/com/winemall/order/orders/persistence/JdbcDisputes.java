@@ -7,8 +7,8 @@ import static com.winemall.starter.database.jdbc.SqlTimes.instantOrNull;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.Disputes;
-import com.winemall.order.orders.core.payments.PaymentProvider.Dispute;
-import com.winemall.order.orders.core.payments.PaymentProvider.DisputeStatus;
+import com.winemall.order.orders.core.provider.PaymentProvider.Dispute;
+import com.winemall.order.orders.core.provider.PaymentProvider.DisputeStatus;
 import com.winemall.order.orders.core.refunds.OrderDispute;
 import com.winemall.starter.database.jdbc.SqlTable;
 import java.sql.ResultSet;

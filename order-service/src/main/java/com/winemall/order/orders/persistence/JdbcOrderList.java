@@ -8,7 +8,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PaymentMethod;
 import com.winemall.order.orders.OrderList;
 import com.winemall.order.orders.OrderList.Search;
-import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.order.Order;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;

@@ -4,7 +4,7 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.order.orders.OrderBatchListener;
 import com.winemall.order.orders.SecondPayments;
-import com.winemall.order.orders.core.OrderBatch;
+import com.winemall.order.orders.core.rules.OrderBatch;
 import java.util.List;
 import org.springframework.jdbc.core.SimplePropertyRowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;

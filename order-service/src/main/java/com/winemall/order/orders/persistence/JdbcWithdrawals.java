@@ -5,7 +5,7 @@ import static com.winemall.starter.database.jdbc.SqlTable.column;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.Withdrawals;
-import com.winemall.order.orders.core.returns.Withdrawal;
+import com.winemall.order.orders.core.refunds.Withdrawal;
 import com.winemall.starter.database.jdbc.SqlTable;
 import java.util.List;
 import java.util.Optional;

@@ -5,7 +5,7 @@ import static com.winemall.starter.database.jdbc.SqlTable.column;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.OrderTable;
-import com.winemall.order.orders.core.deadlines.PaymentExtension;
+import com.winemall.order.orders.core.payments.PaymentExtension;
 import com.winemall.starter.database.jdbc.SqlTable;
 import java.util.List;
 import java.util.Set;

@@ -8,7 +8,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PaymentMethod;
 import com.winemall.order.orders.core.payments.Payment;
 import com.winemall.order.orders.core.payments.PaymentStatus;
-import com.winemall.order.orders.core.payments.PaymentToken;
+import com.winemall.order.orders.core.provider.PaymentToken;
 import com.winemall.starter.database.jdbc.SqlTable;
 import java.sql.ResultSet;
 import java.sql.SQLException;

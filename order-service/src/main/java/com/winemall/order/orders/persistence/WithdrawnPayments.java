@@ -3,8 +3,8 @@ package com.winemall.order.orders.persistence;
 import static com.winemall.starter.database.jdbc.SqlTable.column;
 
 import com.winemall.order.orders.OrderBatchListener;
-import com.winemall.order.orders.core.OrderBatch;
-import com.winemall.order.orders.core.offlinepayments.WithdrawnPayment;
+import com.winemall.order.orders.core.payments.WithdrawnPayment;
+import com.winemall.order.orders.core.rules.OrderBatch;
 import com.winemall.starter.database.jdbc.SqlTable;
 import java.util.List;
 import org.springframework.jdbc.core.simple.JdbcClient;

@@ -4,7 +4,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.Orders;
 import com.winemall.order.orders.SeparationOfDuties;
-import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.shop.Members;
 import com.winemall.starter.security.age.AgeCheck;
 import com.winemall.starter.web.Caller;

@@ -1,6 +1,6 @@
 package com.winemall.order.orders.web;
 
-import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.shop.Members;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;

@@ -1,7 +1,7 @@
 package com.winemall.order.orders.web;
 
-import com.winemall.order.orders.core.offlinepayments.MoneyEntry;
-import com.winemall.order.orders.core.offlinepayments.OfflinePaymentRules.NewEntry;
+import com.winemall.order.orders.core.order.MoneyEntry;
+import com.winemall.order.orders.core.rules.OfflinePaymentRules.NewEntry;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.StrictBody;
 import java.util.UUID;

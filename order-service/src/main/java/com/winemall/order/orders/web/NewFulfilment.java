@@ -1,8 +1,8 @@
 package com.winemall.order.orders.web;
 
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
-import com.winemall.order.orders.core.fulfilment.FulfilmentSettings;
 import com.winemall.order.orders.core.fulfilment.StoreId;
+import com.winemall.order.orders.core.order.FulfilmentSettings;
 import com.winemall.settings.PostalCodeFormat;
 import com.winemall.starter.web.InvalidField;
 import com.winemall.starter.web.ProblemException;

@@ -2,8 +2,8 @@ package com.winemall.order.orders.web;
 
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.WhenOutOfStock;
-import com.winemall.order.orders.core.Order;
-import com.winemall.order.orders.core.billing.LineItem;
+import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.core.pricing.LineItem;
 import com.winemall.starter.web.ProblemException;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;

@@ -2,7 +2,7 @@ package com.winemall.order.orders.web;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.Orders;
-import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.order.Order;
 import com.winemall.starter.web.Caller;
 import java.util.UUID;
 

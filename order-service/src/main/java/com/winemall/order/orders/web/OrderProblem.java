@@ -1,7 +1,7 @@
 package com.winemall.order.orders.web;
 
 import com.winemall.order.orders.PlaceOrder;
-import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.payments.PayOrder;
 import com.winemall.starter.web.Problem;
 import com.winemall.starter.web.ProblemException;

@@ -3,7 +3,7 @@ package com.winemall.order.payments.dispute;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.Disputes;
 import com.winemall.order.orders.OrderBatches;
-import com.winemall.order.orders.core.payments.PaymentProvider.DisputeStatus;
+import com.winemall.order.orders.core.provider.PaymentProvider.DisputeStatus;
 import com.winemall.order.payments.PaymentRefunds;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.PageOf;

@@ -3,7 +3,7 @@ package com.winemall.order.payments.dispute;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.Disputes;
 import com.winemall.order.orders.OrderBatches;
-import com.winemall.order.orders.core.payments.PaymentProvider.Dispute;
+import com.winemall.order.orders.core.provider.PaymentProvider.Dispute;
 import com.winemall.order.orders.core.refunds.OrderDispute;
 import java.util.List;
 import java.util.Set;

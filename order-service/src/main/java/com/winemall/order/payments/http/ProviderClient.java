@@ -1,6 +1,6 @@
 package com.winemall.order.payments.http;
 
-import com.winemall.order.orders.core.payments.PaymentProvider.Unknown;
+import com.winemall.order.orders.core.provider.PaymentProvider.Unknown;
 import com.winemall.order.payments.ProviderGuard;
 import com.winemall.starter.web.HttpTimeouts;
 import io.github.resilience4j.bulkhead.BulkheadFullException;

@@ -4,10 +4,10 @@ import static com.winemall.order.payments.portone.PortOneClient.isUnderWay;
 import static com.winemall.order.payments.portone.PortOneClient.isUnknownPayment;
 import static com.winemall.order.payments.portone.PortOneClient.reason;
 
-import com.winemall.order.orders.core.payments.Charge;
-import com.winemall.order.orders.core.payments.PaymentMode;
-import com.winemall.order.orders.core.payments.PaymentProvider;
-import com.winemall.order.orders.core.payments.PaymentToken;
+import com.winemall.order.orders.core.provider.Charge;
+import com.winemall.order.orders.core.provider.PaymentMode;
+import com.winemall.order.orders.core.provider.PaymentProvider;
+import com.winemall.order.orders.core.provider.PaymentToken;
 import com.winemall.order.payments.ProviderGuard;
 import com.winemall.settings.InvalidSetting;
 import com.winemall.settings.Providers;

@@ -1,15 +1,15 @@
 package com.winemall.order.payments.portone;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.core.payments.PaymentMode;
-import com.winemall.order.orders.core.payments.PaymentProvider.Dispute;
-import com.winemall.order.orders.core.payments.PaymentProvider.DisputeStatus;
-import com.winemall.order.orders.core.payments.PaymentProvider.Intent;
-import com.winemall.order.orders.core.payments.PaymentProvider.Money;
-import com.winemall.order.orders.core.payments.PaymentProvider.RefundAnswer;
-import com.winemall.order.orders.core.payments.PaymentProvider.RefundFailed;
-import com.winemall.order.orders.core.payments.PaymentProvider.RefundPending;
-import com.winemall.order.orders.core.payments.PaymentProvider.Refunded;
+import com.winemall.order.orders.core.provider.PaymentMode;
+import com.winemall.order.orders.core.provider.PaymentProvider.Dispute;
+import com.winemall.order.orders.core.provider.PaymentProvider.DisputeStatus;
+import com.winemall.order.orders.core.provider.PaymentProvider.Intent;
+import com.winemall.order.orders.core.provider.PaymentProvider.Money;
+import com.winemall.order.orders.core.provider.PaymentProvider.RefundAnswer;
+import com.winemall.order.orders.core.provider.PaymentProvider.RefundFailed;
+import com.winemall.order.orders.core.provider.PaymentProvider.RefundPending;
+import com.winemall.order.orders.core.provider.PaymentProvider.Refunded;
 import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Map;

@@ -3,10 +3,10 @@ package com.winemall.order.payments.reconciliation;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.core.payments.Payment;
-import com.winemall.order.orders.core.payments.PaymentMode;
-import com.winemall.order.orders.core.payments.PaymentProvider.LedgerEntry;
-import com.winemall.order.orders.core.payments.PaymentProvider.Money;
 import com.winemall.order.orders.core.payments.PaymentStatus;
+import com.winemall.order.orders.core.provider.PaymentMode;
+import com.winemall.order.orders.core.provider.PaymentProvider.LedgerEntry;
+import com.winemall.order.orders.core.provider.PaymentProvider.Money;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

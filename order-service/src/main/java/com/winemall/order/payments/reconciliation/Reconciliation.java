@@ -1,6 +1,6 @@
 package com.winemall.order.payments.reconciliation;
 
-import com.winemall.order.orders.core.payments.PaymentProvider.LedgerUnavailable;
+import com.winemall.order.orders.core.provider.PaymentProvider.LedgerUnavailable;
 import com.winemall.starter.database.dataloss.DataLoss;
 import java.time.Clock;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package com.winemall.order.payments.simulator;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.core.payments.Charge;
-import com.winemall.order.orders.core.payments.PaymentMode;
-import com.winemall.order.orders.core.payments.PaymentProvider;
-import com.winemall.order.orders.core.payments.PaymentToken;
+import com.winemall.order.orders.core.provider.Charge;
+import com.winemall.order.orders.core.provider.PaymentMode;
+import com.winemall.order.orders.core.provider.PaymentProvider;
+import com.winemall.order.orders.core.provider.PaymentToken;
 import com.winemall.order.payments.ProviderGuard;
 import com.winemall.order.payments.http.ProviderClient;
 import com.winemall.order.payments.http.ProviderClient.Reply;

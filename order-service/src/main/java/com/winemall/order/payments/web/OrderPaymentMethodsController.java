@@ -2,8 +2,8 @@ package com.winemall.order.payments.web;
 
 import com.winemall.contracts.PaymentMethod;
 import com.winemall.order.orders.Orders;
-import com.winemall.order.orders.core.OrderSettings;
 import com.winemall.order.orders.core.fulfilment.Store;
+import com.winemall.order.orders.core.rules.OrderSettings;
 import com.winemall.order.orders.web.AvailablePaymentMethods;
 import com.winemall.order.orders.web.OrderAccess;
 import com.winemall.settings.BankAccount;

@@ -1,7 +1,7 @@
 package com.winemall.order.payments.web;
 
-import com.winemall.order.orders.core.payments.PaymentProvider;
-import com.winemall.order.orders.core.payments.PaymentProvider.LedgerUnavailable;
+import com.winemall.order.orders.core.provider.PaymentProvider;
+import com.winemall.order.orders.core.provider.PaymentProvider.LedgerUnavailable;
 import com.winemall.settings.ProviderStatus;
 import com.winemall.settings.ProviderStatus.State;
 import com.winemall.settings.Providers;

@@ -1,11 +1,11 @@
 package com.winemall.order.payments.webhook;
 
-import com.winemall.order.orders.core.payments.PaymentProvider;
-import com.winemall.order.orders.core.payments.PaymentProvider.About;
-import com.winemall.order.orders.core.payments.PaymentProvider.BadSignature;
-import com.winemall.order.orders.core.payments.PaymentProvider.DisputeOpened;
-import com.winemall.order.orders.core.payments.PaymentProvider.Irrelevant;
-import com.winemall.order.orders.core.payments.PaymentProvider.Unknown;
+import com.winemall.order.orders.core.provider.PaymentProvider;
+import com.winemall.order.orders.core.provider.PaymentProvider.About;
+import com.winemall.order.orders.core.provider.PaymentProvider.BadSignature;
+import com.winemall.order.orders.core.provider.PaymentProvider.DisputeOpened;
+import com.winemall.order.orders.core.provider.PaymentProvider.Irrelevant;
+import com.winemall.order.orders.core.provider.PaymentProvider.Unknown;
 import com.winemall.order.orders.web.OrderProblem;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;

@@ -2,7 +2,7 @@ package com.winemall.order.sales.core;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.core.OrderStatus;
+import com.winemall.order.orders.core.order.OrderStatus;
 import org.jspecify.annotations.Nullable;
 
 /// An order that draws from an allocation: its entry in the log, and what has become of it.

@@ -3,7 +3,7 @@ package com.winemall.order.sales.core;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WhenOutOfStock;
-import com.winemall.order.orders.core.placement.OrderOrigin;
+import com.winemall.order.orders.core.order.OrderOrigin;
 import com.winemall.order.sales.core.AllocationLogEntry.Action;
 import java.time.Instant;
 import java.util.ArrayList;

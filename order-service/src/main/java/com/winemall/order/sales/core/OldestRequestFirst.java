@@ -2,9 +2,9 @@ package com.winemall.order.sales.core;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.WhenOutOfStock;
-import com.winemall.order.orders.core.Order;
-import com.winemall.order.orders.core.billing.LineItem;
-import com.winemall.order.orders.core.placement.OrderOrigin;
+import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.core.order.OrderOrigin;
+import com.winemall.order.orders.core.pricing.LineItem;
 import java.util.List;
 import java.util.Objects;
 

@@ -3,9 +3,9 @@ package com.winemall.order.sales.core;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.SaleId;
 import com.winemall.contracts.WhenOutOfStock;
-import com.winemall.order.orders.core.billing.LineItem;
-import com.winemall.order.orders.core.placement.OrderOrigin;
-import com.winemall.order.orders.core.placement.Placement;
+import com.winemall.order.orders.core.order.OrderOrigin;
+import com.winemall.order.orders.core.order.Placement;
+import com.winemall.order.orders.core.pricing.LineItem;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 

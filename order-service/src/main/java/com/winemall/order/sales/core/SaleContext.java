@@ -2,9 +2,9 @@ package com.winemall.order.sales.core;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
-import com.winemall.order.orders.core.Order;
-import com.winemall.order.orders.core.OrderTimes;
-import com.winemall.order.orders.core.deadlines.ClosedDays;
+import com.winemall.order.orders.core.fulfilment.ClosedDays;
+import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.core.order.OrderTimes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;

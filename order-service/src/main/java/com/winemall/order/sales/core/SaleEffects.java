@@ -4,7 +4,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.order.SaleNotice;
 import com.winemall.contracts.product.AllotmentCommand;
-import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.order.Order;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

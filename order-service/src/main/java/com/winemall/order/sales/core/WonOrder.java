@@ -1,7 +1,7 @@
 package com.winemall.order.sales.core;
 
 import com.winemall.contracts.CancelReason;
-import com.winemall.order.orders.core.OrderStatus;
+import com.winemall.order.orders.core.order.OrderStatus;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 

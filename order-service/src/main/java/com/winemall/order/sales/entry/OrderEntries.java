@@ -2,10 +2,10 @@ package com.winemall.order.sales.entry;
 
 import com.winemall.firstcome.admission.Admissions;
 import com.winemall.order.orders.OrderBatchListener;
-import com.winemall.order.orders.core.Order;
-import com.winemall.order.orders.core.OrderBatch;
-import com.winemall.order.orders.core.OrderStatus;
-import com.winemall.order.orders.core.placement.OrderOrigin;
+import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.core.order.OrderOrigin;
+import com.winemall.order.orders.core.order.OrderStatus;
+import com.winemall.order.orders.core.rules.OrderBatch;
 import com.winemall.order.sales.AllocationRequests;
 import java.util.Collection;
 import java.util.HashMap;

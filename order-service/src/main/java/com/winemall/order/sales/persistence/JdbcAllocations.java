@@ -8,7 +8,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.SaleId;
 import com.winemall.order.orders.Buyers;
 import com.winemall.order.orders.WireNames;
-import com.winemall.order.orders.core.OrderStatus;
+import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.sales.Allocations;
 import com.winemall.order.sales.core.AllocationBalances;
 import com.winemall.order.sales.core.AllocationLogEntry;

@@ -12,7 +12,7 @@ import com.winemall.contracts.SaleId;
 import com.winemall.firstcome.pool.Lottery;
 import com.winemall.firstcome.postgres.Lotteries;
 import com.winemall.order.orders.Buyers;
-import com.winemall.order.orders.core.OrderStatus;
+import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.sales.Ballots;
 import com.winemall.order.sales.core.Ballot;
 import com.winemall.order.sales.core.BallotEntry;

@@ -1,8 +1,8 @@
 package com.winemall.order.sales.review;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.core.Order;
 import com.winemall.order.orders.core.fulfilment.FulfilmentHold;
+import com.winemall.order.orders.core.order.Order;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

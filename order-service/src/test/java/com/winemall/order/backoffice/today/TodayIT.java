@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.backoffice.statement.MoneyMovements;
 import com.winemall.order.backoffice.statement.MoneyMovements.Sales;
-import com.winemall.order.orders.core.payments.PaymentMode;
+import com.winemall.order.orders.core.provider.PaymentMode;
 import com.winemall.settings.CurrentSettings;
 import java.time.Clock;
 import java.time.Instant;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.Language;
-import com.winemall.order.orders.core.OrderStatus;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
 import com.winemall.order.orders.core.fulfilment.FulfilmentHold;
+import com.winemall.order.orders.core.order.OrderStatus;
 import org.junit.jupiter.api.Test;
 
 class WorkbookTextsTest {

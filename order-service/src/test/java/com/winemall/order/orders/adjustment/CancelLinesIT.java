@@ -16,7 +16,7 @@ import com.winemall.contracts.order.OrderEvent.OrderRefunded;
 import com.winemall.order.Answer;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
-import com.winemall.order.orders.core.OrderTimes;
+import com.winemall.order.orders.core.order.OrderTimes;
 import com.winemall.order.payments.RememberingProvider;
 import com.winemall.test.TestClock;
 import java.util.UUID;

@@ -12,7 +12,7 @@ import com.winemall.contracts.user.UserEvent.CustomerLeft;
 import com.winemall.order.Answer;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;
-import com.winemall.order.orders.core.payments.PaymentProvider;
+import com.winemall.order.orders.core.provider.PaymentProvider;
 import com.winemall.order.payments.RememberingProvider;
 import com.winemall.test.StoredText;
 import com.winemall.test.TestClock;

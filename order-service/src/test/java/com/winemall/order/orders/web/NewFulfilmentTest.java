@@ -7,9 +7,9 @@ import static org.assertj.core.api.InstanceOfAssertFactories.list;
 
 import com.winemall.contracts.LocalizedText;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
-import com.winemall.order.orders.core.fulfilment.FulfilmentSettings;
 import com.winemall.order.orders.core.fulfilment.Store;
 import com.winemall.order.orders.core.fulfilment.StoreId;
+import com.winemall.order.orders.core.order.FulfilmentSettings;
 import com.winemall.settings.Tariff;
 import com.winemall.starter.web.InvalidField;
 import com.winemall.starter.web.ProblemException;

@@ -20,7 +20,7 @@ import com.winemall.contracts.product.AllotmentCommand.AllotStock;
 import com.winemall.contracts.product.AllotmentCommand.EarmarkStock;
 import com.winemall.contracts.reply.AllotmentReply.StockAllotted;
 import com.winemall.contracts.reply.AllotmentReply.StockEarmarked;
-import com.winemall.order.orders.core.deadlines.ClosedDays;
+import com.winemall.order.orders.core.fulfilment.ClosedDays;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

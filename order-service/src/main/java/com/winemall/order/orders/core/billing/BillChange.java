@@ -3,7 +3,8 @@ package com.winemall.order.orders.core.billing;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.order.orders.core.Internal;
-import com.winemall.order.orders.core.adjustments.AdjustOrder.AmountFor;
+import com.winemall.order.orders.core.pricing.AmountFor;
+import com.winemall.order.orders.core.pricing.Bill;
 import java.util.List;
 import java.util.Optional;
 
@@ -63,7 +64,7 @@ public record BillChange(OrderId id, Box before, Box after, long discountLost, l
                 .filter(it -> it.refund() == wanted);
     }
 
-    Bill billBefore() {
+    public Bill billBefore() {
         return before.member(id).bill();
     }
 
@@ -77,12 +78,12 @@ public record BillChange(OrderId id, Box before, Box after, long discountLost, l
                 : 0;
     }
 
-    long retained() {
+    public long retained() {
         return after.member(id).basis().deducted() - before.member(id).basis().deducted();
     }
 
     /// Returns the price increase of the remaining units, less any part that staff have waived.
-    long repriced() {
+    public long repriced() {
         return Math.max(0, discountLost + deliveryCostAdded() - granted);
     }
 

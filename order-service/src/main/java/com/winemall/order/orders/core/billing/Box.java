@@ -3,8 +3,8 @@ package com.winemall.order.orders.core.billing;
 import com.winemall.contracts.DeliveryRate;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.core.Internal;
-import com.winemall.order.orders.core.Order;
-import com.winemall.order.orders.core.adjustments.AdjustOrder.AmountFor;
+import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.core.pricing.AmountFor;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 @Internal
 public record Box(OrderId first, DeliveryRate rate, List<BoxMember> members) {
 
-    static Box of(List<Order> orders) {
+    public static Box of(List<Order> orders) {
         var first =
                 orders.stream().filter(it -> !it.handover().isAddedToBox()).findAny().orElseThrow();
         return new Box(
@@ -34,7 +34,7 @@ public record Box(OrderId first, DeliveryRate rate, List<BoxMember> members) {
                         .toList());
     }
 
-    /// Returns the box with the bills that follow from the [BillingBasis] of its orders.
+    /// Returns the box with the bills that follow from the `BillingBasis` of its orders.
     Box owed() {
         return owed(delivery());
     }
@@ -127,7 +127,7 @@ public record Box(OrderId first, DeliveryRate rate, List<BoxMember> members) {
     /// Returns what is owed after the facts of one order have changed. The shop asks for no second
     /// payment, and keeps back only the delivery that this change adds. What it has not collected
     /// therefore neither lowers nor raises a later refund.
-    Box after(BoxMember changed) {
+    public Box after(BoxMember changed) {
         long forWines =
                 changed.isPaid()
                         ? Math.max(0, changed.wines().total() - changed.bill().total())

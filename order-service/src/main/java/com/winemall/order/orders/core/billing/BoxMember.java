@@ -3,8 +3,12 @@ package com.winemall.order.orders.core.billing;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.order.orders.core.Internal;
-import com.winemall.order.orders.core.Order;
-import com.winemall.order.orders.core.OrderStatus;
+import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.core.order.OrderStatus;
+import com.winemall.order.orders.core.pricing.Bill;
+import com.winemall.order.orders.core.pricing.BillingBasis;
+import com.winemall.order.orders.core.pricing.DiscountShares;
+import com.winemall.order.orders.core.pricing.LineItem;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -35,16 +39,16 @@ public record BoxMember(OrderId id, Stage stage, BillingBasis basis, Bill bill, 
                 order.id(), status.isPaid() ? Stage.PAID : unpaid, basis, order.bill());
     }
 
-    BoxMember with(BillingBasis next) {
+    public BoxMember with(BillingBasis next) {
         return next.equals(basis) ? this : new BoxMember(id, stage, next, bill);
     }
 
-    BoxMember with(Bill next) {
+    public BoxMember with(Bill next) {
         return new BoxMember(id, stage, basis, next, price);
     }
 
     /// @param byCustomer the units removed by the customer's choice
-    BoxMember without(List<OrderLine> units, List<OrderLine> byCustomer) {
+    public BoxMember without(List<OrderLine> units, List<OrderLine> byCustomer) {
         return with(basis.without(units, byCustomer, isPaid()));
     }
 

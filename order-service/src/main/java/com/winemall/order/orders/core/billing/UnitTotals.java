@@ -3,6 +3,8 @@ package com.winemall.order.orders.core.billing;
 import com.winemall.contracts.Bottles;
 import com.winemall.contracts.DeliveryRate;
 import com.winemall.order.orders.core.Internal;
+import com.winemall.order.orders.core.pricing.BillingBasis;
+import com.winemall.order.orders.core.pricing.LineItem;
 import java.util.List;
 import java.util.stream.Stream;
 

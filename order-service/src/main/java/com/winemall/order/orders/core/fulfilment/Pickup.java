@@ -21,7 +21,7 @@ public record Pickup(
         @Nullable Collection collection) {
 
     public static final int WRONG_CODES_MAX = 5;
-    static final Duration PAUSE = Duration.ofMinutes(10);
+    public static final Duration PAUSE = Duration.ofMinutes(10);
 
     public Pickup(StoreId storeId, String code, Instant collectBy) {
         this(storeId, code, collectBy, 0, null, null);
@@ -34,19 +34,19 @@ public record Pickup(
     }
 
     /// Returns the remaining lockout, or zero if a code can be entered now.
-    Duration pauseLeft(Instant now) {
+    public Duration pauseLeft(Instant now) {
         return pausedUntil == null || !now.isBefore(pausedUntil)
                 ? Duration.ZERO
                 : Duration.between(now, pausedUntil);
     }
 
-    Pickup afterWrongCode(Instant now) {
+    public Pickup afterWrongCode(Instant now) {
         return wrongCodes + 1 < WRONG_CODES_MAX
                 ? new Pickup(storeId, code, collectBy, wrongCodes + 1, null, null)
                 : new Pickup(storeId, code, collectBy, 0, now.plus(PAUSE), null);
     }
 
-    Pickup in(StoreId store) {
+    public Pickup in(StoreId store) {
         return new Pickup(store, code, collectBy, wrongCodes, pausedUntil, null);
     }
 
@@ -54,7 +54,7 @@ public record Pickup(
         return new Pickup(storeId, code, later, wrongCodes, pausedUntil, null);
     }
 
-    Pickup collected(Collection by) {
+    public Pickup collected(Collection by) {
         return new Pickup(storeId, code, collectBy, 0, null, by);
     }
 

@@ -33,7 +33,7 @@ public record Store(
         this(id, name, address, hours, licence, false, false);
     }
 
-    static List<Store> allOf(PickupOffer offer) {
+    public static List<Store> allOf(PickupOffer offer) {
         return offer.allStores().stream()
                 .map(store -> of(store, offer.removedStores().contains(store)))
                 .toList();

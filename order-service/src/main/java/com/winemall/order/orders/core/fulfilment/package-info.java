@@ -1,4 +1,4 @@
-/// Order fulfilment: addresses, packing, shipping, pick-up and fulfilment holds.
+/// Value objects for fulfilment: addresses, stores, shipments, pick-ups and holds.
 @NamedInterface("fulfilment")
 @NullMarked
 package com.winemall.order.orders.core.fulfilment;

@@ -2,7 +2,10 @@ package com.winemall.order.orders.core.payments;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PaymentMethod;
-import com.winemall.order.orders.core.Order;
+import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.core.provider.Charge;
+import com.winemall.order.orders.core.provider.PaymentMode;
+import com.winemall.order.orders.core.provider.PaymentToken;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
@@ -45,7 +48,7 @@ public record Payment(
     public static final Duration LEASE = Duration.ofSeconds(30);
 
     /// @param before the attempt that has failed; null for the first
-    static Payment attempt(
+    public static Payment attempt(
             Order order,
             @Nullable Payment before,
             PaymentToken token,
@@ -77,7 +80,7 @@ public record Payment(
 
     /// Creates a payment for money that the provider's payment window has charged without a request
     /// from this service. The money has to be returned.
-    static Payment unasked(OrderId order, long amount, PaymentMode mode, Instant now) {
+    public static Payment unasked(OrderId order, long amount, PaymentMode mode, Instant now) {
         return new Payment(
                 order,
                 amount,
@@ -127,18 +130,19 @@ public record Payment(
 
     /// Returns whether both payments have the same status and attempt. If not, a provider response
     /// about the other one is stale.
-    boolean isSameAttemptAs(Payment other) {
+    public boolean isSameAttemptAs(Payment other) {
         return status == other.status && attempt == other.attempt;
     }
 
     /// @param providerReference the provider's payment ID; null if it has none
     /// @param takenAt the capture time; null if the payment is only authorised
-    Payment authorized(@Nullable String providerReference, @Nullable Instant takenAt, Instant now) {
+    public Payment authorized(
+            @Nullable String providerReference, @Nullable Instant takenAt, Instant now) {
         var known = providerReference == null ? reference : providerReference;
         return moved(PaymentStatus.AUTHORIZED, takenAt, null, null, known, now);
     }
 
-    Payment failed(String reason, Instant now) {
+    public Payment failed(String reason, Instant now) {
         return moved(PaymentStatus.FAILED, capturedAt, null, reason, reference, now);
     }
 
@@ -163,20 +167,20 @@ public record Payment(
                 dueAt == null ? method : PaymentMethod.PROVIDER);
     }
 
-    Payment captured(Instant now) {
+    public Payment captured(Instant now) {
         return moved(PaymentStatus.CAPTURED, capturedOr(now), null, null, reference, now);
     }
 
-    Payment capturing(Instant now) {
+    public Payment capturing(Instant now) {
         return moved(PaymentStatus.CAPTURING, capturedAt, now.plus(LEASE), null, reference, now);
     }
 
-    Payment returning(@Nullable String reason, Instant now) {
+    public Payment returning(@Nullable String reason, Instant now) {
         return moved(PaymentStatus.RETURNING, capturedAt, now.plus(LEASE), reason, reference, now);
     }
 
     /// Adds the provider's id of the payment, if it is missing.
-    Payment knownAs(@Nullable String providerReference) {
+    public Payment knownAs(@Nullable String providerReference) {
         return new Payment(
                 orderId,
                 amount,
@@ -215,11 +219,11 @@ public record Payment(
                 method);
     }
 
-    Payment released(Instant now) {
+    public Payment released(Instant now) {
         return moved(PaymentStatus.RETURNED, capturedAt, null, null, reference, now);
     }
 
-    Payment leftToRefund(Instant now) {
+    public Payment leftToRefund(Instant now) {
         return moved(PaymentStatus.RETURNED, capturedOr(now), null, null, reference, now);
     }
 
@@ -228,23 +232,23 @@ public record Payment(
     }
 
     /// Records that the provider did not respond, and schedules a retry.
-    Payment postponed(Instant due, String reason, Instant now) {
+    public Payment postponed(Instant due, String reason, Instant now) {
         return withNextCall(attempt, due, failures + 1, reason, now);
     }
 
     /// Leases an offline payment to void or refund the order's earlier online attempt.
-    Payment closingEarlierAttempt(Instant now) {
+    public Payment closingEarlierAttempt(Instant now) {
         return withNextCall(attempt, now.plus(LEASE), 0, null, now);
     }
 
     /// Records that the provider has closed the attempt that came before this offline payment.
-    Payment earlierAttemptClosed(Instant now) {
+    public Payment earlierAttemptClosed(Instant now) {
         return withNextCall(attempt, null, 0, null, now);
     }
 
     /// Records that the provider refused to refund the earlier online attempt. The retry uses a new
     /// name and backs off.
-    Payment refundRefused(Duration delay, String reason, Instant now) {
+    public Payment refundRefused(Duration delay, String reason, Instant now) {
         var due = now.plus(delay.multipliedBy(attempt - 1L));
         return withNextCall(attempt + 1, due, failures + 1, reason, now);
     }

@@ -38,7 +38,7 @@ public record PaymentSettings(
         return amount == 0 || amount >= chargeMin;
     }
 
-    static Duration retryDelay(int failures) {
+    public static Duration retryDelay(int failures) {
         var delay = RETRY_MIN.multipliedBy(1L << Math.min(failures, DOUBLINGS_MAX));
         return delay.compareTo(RETRY_MAX) < 0 ? delay : RETRY_MAX;
     }

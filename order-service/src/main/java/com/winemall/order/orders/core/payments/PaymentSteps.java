@@ -1,25 +1,29 @@
 package com.winemall.order.orders.core.payments;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.core.payments.PaymentProvider.AlreadyCaptured;
-import com.winemall.order.orders.core.payments.PaymentProvider.Answer;
-import com.winemall.order.orders.core.payments.PaymentProvider.Authorization;
-import com.winemall.order.orders.core.payments.PaymentProvider.Authorized;
-import com.winemall.order.orders.core.payments.PaymentProvider.Captured;
-import com.winemall.order.orders.core.payments.PaymentProvider.Declined;
-import com.winemall.order.orders.core.payments.PaymentProvider.Intent;
-import com.winemall.order.orders.core.payments.PaymentProvider.Money;
-import com.winemall.order.orders.core.payments.PaymentProvider.NotDone;
-import com.winemall.order.orders.core.payments.PaymentProvider.NotKnown;
-import com.winemall.order.orders.core.payments.PaymentProvider.Opened;
-import com.winemall.order.orders.core.payments.PaymentProvider.PaidTwice;
-import com.winemall.order.orders.core.payments.PaymentProvider.RefundAnswer;
-import com.winemall.order.orders.core.payments.PaymentProvider.RefundDue;
-import com.winemall.order.orders.core.payments.PaymentProvider.RefundPending;
-import com.winemall.order.orders.core.payments.PaymentProvider.RefundRequest;
-import com.winemall.order.orders.core.payments.PaymentProvider.Refunded;
-import com.winemall.order.orders.core.payments.PaymentProvider.Released;
-import com.winemall.order.orders.core.payments.PaymentProvider.Unknown;
+import com.winemall.order.orders.core.provider.Charge;
+import com.winemall.order.orders.core.provider.PaymentMode;
+import com.winemall.order.orders.core.provider.PaymentProvider;
+import com.winemall.order.orders.core.provider.PaymentProvider.AlreadyCaptured;
+import com.winemall.order.orders.core.provider.PaymentProvider.Answer;
+import com.winemall.order.orders.core.provider.PaymentProvider.Authorization;
+import com.winemall.order.orders.core.provider.PaymentProvider.Authorized;
+import com.winemall.order.orders.core.provider.PaymentProvider.Captured;
+import com.winemall.order.orders.core.provider.PaymentProvider.Declined;
+import com.winemall.order.orders.core.provider.PaymentProvider.Intent;
+import com.winemall.order.orders.core.provider.PaymentProvider.Money;
+import com.winemall.order.orders.core.provider.PaymentProvider.NotDone;
+import com.winemall.order.orders.core.provider.PaymentProvider.NotKnown;
+import com.winemall.order.orders.core.provider.PaymentProvider.Opened;
+import com.winemall.order.orders.core.provider.PaymentProvider.PaidTwice;
+import com.winemall.order.orders.core.provider.PaymentProvider.RefundAnswer;
+import com.winemall.order.orders.core.provider.PaymentProvider.RefundDue;
+import com.winemall.order.orders.core.provider.PaymentProvider.RefundPending;
+import com.winemall.order.orders.core.provider.PaymentProvider.RefundRequest;
+import com.winemall.order.orders.core.provider.PaymentProvider.Refunded;
+import com.winemall.order.orders.core.provider.PaymentProvider.Released;
+import com.winemall.order.orders.core.provider.PaymentProvider.Unknown;
+import com.winemall.order.orders.core.provider.PaymentToken;
 import java.time.InstantSource;
 import java.util.Objects;
 import java.util.Optional;
@@ -27,7 +31,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Sends the provider requests for each payment step. They block and run outside any transaction;
-/// [PaymentRules#applyAnswer] then applies the response. Idempotency keys make retries safe.
+/// `PaymentRules.applyAnswer` then applies the response. Idempotency keys make retries safe.
 public record PaymentSteps(
         PaymentProvider provider, Attempts payments, PaymentMode mode, InstantSource clock) {
 

@@ -1,5 +1,4 @@
-/// Online payments: authorisation, capture and release, and the port to the payment provider (ADR
-/// 14). `PaymentRules.confirmed` decides about a payment that is confirmed after the deadline.
+/// A payment, its deadline extensions, and the provider requests that advance it (ADR 14).
 @NamedInterface("payments")
 @NullMarked
 package com.winemall.order.orders.core.payments;

@@ -1,8 +1,8 @@
 package com.winemall.order.orders.core.refunds;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.core.payments.PaymentProvider.Dispute;
-import com.winemall.order.orders.core.payments.PaymentProvider.DisputeStatus;
+import com.winemall.order.orders.core.provider.PaymentProvider.Dispute;
+import com.winemall.order.orders.core.provider.PaymentProvider.DisputeStatus;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// @param decidedBy the member of staff who recorded the decision; null if the provider reported it
 public record OrderDispute(OrderId orderId, Dispute dispute, @Nullable String decidedBy) {
 
-    boolean isLost() {
+    public boolean isLost() {
         return dispute.status() == DisputeStatus.LOST;
     }
 

@@ -1,21 +1,21 @@
 package com.winemall.order.orders.core.refunds;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.order.orders.core.payments.PaymentProvider.ChargedBack;
-import com.winemall.order.orders.core.payments.PaymentProvider.Dispute;
-import com.winemall.order.orders.core.payments.PaymentProvider.DisputeStatus;
-import com.winemall.order.orders.core.payments.PaymentProvider.Disputed;
-import com.winemall.order.orders.core.payments.PaymentProvider.InDoubt;
-import com.winemall.order.orders.core.payments.PaymentProvider.Intent;
-import com.winemall.order.orders.core.payments.PaymentProvider.Money;
-import com.winemall.order.orders.core.payments.PaymentProvider.RefundAnswer;
-import com.winemall.order.orders.core.payments.PaymentProvider.RefundFailed;
-import com.winemall.order.orders.core.payments.PaymentProvider.RefundPending;
-import com.winemall.order.orders.core.payments.PaymentProvider.RefundRefused;
-import com.winemall.order.orders.core.payments.PaymentProvider.RefundRequest;
-import com.winemall.order.orders.core.payments.PaymentProvider.Refunded;
-import com.winemall.order.orders.core.payments.PaymentProvider.Unknown;
 import com.winemall.order.orders.core.payments.PaymentSettings;
+import com.winemall.order.orders.core.provider.PaymentProvider.ChargedBack;
+import com.winemall.order.orders.core.provider.PaymentProvider.Dispute;
+import com.winemall.order.orders.core.provider.PaymentProvider.DisputeStatus;
+import com.winemall.order.orders.core.provider.PaymentProvider.Disputed;
+import com.winemall.order.orders.core.provider.PaymentProvider.InDoubt;
+import com.winemall.order.orders.core.provider.PaymentProvider.Intent;
+import com.winemall.order.orders.core.provider.PaymentProvider.Money;
+import com.winemall.order.orders.core.provider.PaymentProvider.RefundAnswer;
+import com.winemall.order.orders.core.provider.PaymentProvider.RefundFailed;
+import com.winemall.order.orders.core.provider.PaymentProvider.RefundPending;
+import com.winemall.order.orders.core.provider.PaymentProvider.RefundRefused;
+import com.winemall.order.orders.core.provider.PaymentProvider.RefundRequest;
+import com.winemall.order.orders.core.provider.PaymentProvider.Refunded;
+import com.winemall.order.orders.core.provider.PaymentProvider.Unknown;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -71,7 +71,7 @@ public record Refund(
     /// about that is lost. Stripe reports a failure within weeks.
     private static final Duration FAILS_WITHIN = Duration.ofDays(45);
 
-    static Refund requested(UUID id, OrderId order, long amount, Instant now, Instant due) {
+    public static Refund requested(UUID id, OrderId order, long amount, Instant now, Instant due) {
         return new Refund(
                 id, order, amount, RefundState.REQUESTED, 1, null, null, null, now, now, due);
     }
@@ -212,11 +212,11 @@ public record Refund(
         return nextAttempt(null, now, now);
     }
 
-    Refund leftToStaff(Instant now) {
+    public Refund leftToStaff(Instant now) {
         return moved(RefundState.DUE, null, now, null);
     }
 
-    Refund setOff(Instant now) {
+    public Refund setOff(Instant now) {
         return moved(RefundState.SET_OFF, null, now, null);
     }
 
@@ -236,7 +236,7 @@ public record Refund(
     }
 
     /// Returns a settled refund whose settlement is empty.
-    Refund withoutNotes() {
+    public Refund withoutNotes() {
         return settled("", Objects.requireNonNull(settledBy), since);
     }
 

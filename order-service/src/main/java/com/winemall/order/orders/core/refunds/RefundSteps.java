@@ -2,23 +2,23 @@ package com.winemall.order.orders.core.refunds;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.core.payments.Payment;
-import com.winemall.order.orders.core.payments.PaymentMode;
-import com.winemall.order.orders.core.payments.PaymentProvider;
-import com.winemall.order.orders.core.payments.PaymentProvider.Dispute;
-import com.winemall.order.orders.core.payments.PaymentProvider.InDoubt;
-import com.winemall.order.orders.core.payments.PaymentProvider.Intent;
-import com.winemall.order.orders.core.payments.PaymentProvider.NotKnown;
-import com.winemall.order.orders.core.payments.PaymentProvider.RefundAnswer;
-import com.winemall.order.orders.core.payments.PaymentProvider.RefundFailed;
-import com.winemall.order.orders.core.payments.PaymentProvider.Refunded;
-import com.winemall.order.orders.core.payments.PaymentProvider.Unknown;
+import com.winemall.order.orders.core.provider.PaymentMode;
+import com.winemall.order.orders.core.provider.PaymentProvider;
+import com.winemall.order.orders.core.provider.PaymentProvider.Dispute;
+import com.winemall.order.orders.core.provider.PaymentProvider.InDoubt;
+import com.winemall.order.orders.core.provider.PaymentProvider.Intent;
+import com.winemall.order.orders.core.provider.PaymentProvider.NotKnown;
+import com.winemall.order.orders.core.provider.PaymentProvider.RefundAnswer;
+import com.winemall.order.orders.core.provider.PaymentProvider.RefundFailed;
+import com.winemall.order.orders.core.provider.PaymentProvider.Refunded;
+import com.winemall.order.orders.core.provider.PaymentProvider.Unknown;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
-/// Sends the provider requests for a refund; [RefundRules#answered] applies the response. It looks
+/// Sends the provider requests for a refund; `RefundRules.answered` applies the response. It looks
 /// up the payment first and skips a refund that already exists, so a retry never pays twice, even
 /// after the idempotency key has expired.
 ///

@@ -1,4 +1,4 @@
-/// Refunds, disputes and chargebacks (ADR 41).
+/// Refunds, disputes and chargebacks (ADR 41), and returns (withdrawals, in consumer law).
 @NamedInterface("refunds")
 @NullMarked
 package com.winemall.order.orders.core.refunds;

@@ -16,7 +16,7 @@ import com.winemall.contracts.ProductId;
 import com.winemall.contracts.ReturnReason;
 import com.winemall.contracts.order.OrderEvent.OrderReduced;
 import com.winemall.order.orders.core.StoredOrder;
-import com.winemall.order.orders.core.adjustments.AdjustOrder;
+import com.winemall.order.orders.core.pricing.AmountFor;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -91,7 +91,7 @@ class LapsingTermsTest {
                         "label",
                         null,
                         false,
-                        new AdjustOrder.AmountFor.Wine(ALMAVIVA),
+                        new AmountFor.Wine(ALMAVIVA),
                         false,
                         null);
         it.paid().then(locked -> locked.adjustments().refund(amount));

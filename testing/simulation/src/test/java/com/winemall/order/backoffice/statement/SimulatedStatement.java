@@ -1,11 +1,11 @@
 package com.winemall.order.backoffice.statement;
 
-import com.winemall.order.orders.core.Order;
-import com.winemall.order.orders.core.adjustments.Adjustment;
-import com.winemall.order.orders.core.fulfilment.DestinationChange;
-import com.winemall.order.orders.core.offlinepayments.WithdrawnPayment;
+import com.winemall.order.orders.core.billing.Adjustment;
+import com.winemall.order.orders.core.billing.DestinationChange;
+import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.payments.Payment;
-import com.winemall.order.orders.core.placement.VatRate;
+import com.winemall.order.orders.core.payments.WithdrawnPayment;
+import com.winemall.order.orders.core.pricing.VatRate;
 import com.winemall.order.orders.core.refunds.ReturnedMoney;
 import java.util.Comparator;
 import java.util.List;

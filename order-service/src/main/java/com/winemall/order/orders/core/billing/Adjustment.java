@@ -1,0 +1,87 @@
+package com.winemall.order.orders.core.billing;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.core.pricing.Bill;
+import com.winemall.order.orders.core.pricing.LineItem;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// A partial cancellation or refund: the lines or money that one request removed from an order.
+///
+/// @param id the adjustment ID, which is also its refund's ID
+/// @param orderVersion the order's version after the adjustment
+/// @param removed units at their full price. A line without units stands for units that were
+///   written off before, and are for sale again
+/// @param before the order's bill before the adjustment
+/// @param after the bill after the adjustment; without units if the order has ended
+/// @param amount the refund, in minor units; 0 if the order was unpaid
+/// @param retained the unrefunded cost of the removed units and their delivery, in minor units
+/// @param repriced the price increase of the remaining units, in minor units
+/// @param reason the internal reason, for staff
+/// @param message the message for the customer
+/// @param stockSettledAt when product-service confirmed the stock change
+/// @param dueAt when `AdjustmentRules.handleDue` is called next
+public record Adjustment(
+        AdjustmentId id,
+        OrderId orderId,
+        long orderVersion,
+        List<LineItem> removed,
+        Bill before,
+        Bill after,
+        long amount,
+        long retained,
+        long repriced,
+        @Nullable String reason,
+        @Nullable String message,
+        Instant requestedAt,
+        @Nullable Instant stockSettledAt,
+        @Nullable Instant dueAt) {
+
+    public Adjustment {
+        removed = List.copyOf(removed);
+    }
+
+    /// Returns the part of the amount that is for the delivery.
+    public long delivery() {
+        return Math.clamp(before.deliveryCost() - after.deliveryCost(), 0, amount);
+    }
+
+    public boolean isStockSettled() {
+        return removed.isEmpty() || stockSettledAt != null;
+    }
+
+    public Adjustment with(@Nullable Instant settledAt, @Nullable Instant due) {
+        return with(reason, message, settledAt, due);
+    }
+
+    public boolean hasNotes() {
+        return reason != null || message != null;
+    }
+
+    public Adjustment withoutNotes() {
+        return with(null, null, stockSettledAt, dueAt);
+    }
+
+    private Adjustment with(
+            @Nullable String why,
+            @Nullable String words,
+            @Nullable Instant settledAt,
+            @Nullable Instant due) {
+        return new Adjustment(
+                id,
+                orderId,
+                orderVersion,
+                removed,
+                before,
+                after,
+                amount,
+                retained,
+                repriced,
+                why,
+                words,
+                requestedAt,
+                settledAt,
+                due);
+    }
+}

@@ -1,0 +1,44 @@
+package com.winemall.order.orders.core.billing;
+
+import static java.util.stream.Collectors.toMap;
+
+import com.winemall.contracts.ProductId;
+import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.core.pricing.LineItem;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/// The units of an order that are no longer in the shop, because they were handed over or written
+/// off. A count of the stock is compared with them (ADR 88).
+public record DepartedUnits(Order order, List<Adjustment> adjustments) {
+
+    /// Returns the units of each wine of the order, or nothing if they may have changed after this
+    /// time.
+    public Map<ProductId, Integer> at(Instant time) {
+        boolean hasLeft = order.status().hasLeft();
+        if ((hasLeft && latestHandover().isAfter(time))
+                || adjustments.stream()
+                        .anyMatch(
+                                it -> !it.removed().isEmpty() && it.requestedAt().isAfter(time))) {
+            return Map.of();
+        }
+        return order.lines().stream()
+                .collect(
+                        toMap(
+                                LineItem::productId,
+                                it -> it.writtenOff() + (hasLeft ? it.quantity() : 0),
+                                Integer::sum));
+    }
+
+    /// A shipment of version 1.0.0 has no time, but is no later than the order's last change.
+    private Instant latestHandover() {
+        var handover = order.handover();
+        return Stream.of(handover.shippedAt(), handover.receivedAt())
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(order.updatedAt());
+    }
+}

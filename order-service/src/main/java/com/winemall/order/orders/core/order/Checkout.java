@@ -1,0 +1,28 @@
+package com.winemall.order.orders.core.order;
+
+import com.winemall.contracts.CouponCode;
+import org.jspecify.annotations.Nullable;
+
+/// The checkout data submitted with an order.
+///
+/// @param termsVersion the version of the terms shown to the customer, or else of those in force
+/// @param confirmedAge the minimum age that the customer confirmed, in years
+/// @param traceparent the W3C trace context of the request, if it was sampled
+/// @param placedBy the staff member who placed the order for the customer, if any
+public record Checkout(
+        @Nullable CouponCode couponCode,
+        @Nullable String termsVersion,
+        @Nullable Integer confirmedAge,
+        @Nullable String traceparent,
+        Order.@Nullable Staff placedBy) {
+
+    public static final Checkout NONE = new Checkout(null, null, null, null, null);
+
+    public Checkout withTerms(String version) {
+        return new Checkout(couponCode, version, confirmedAge, traceparent, placedBy);
+    }
+
+    public Checkout withConfirmedAge(int age) {
+        return new Checkout(couponCode, termsVersion, age, traceparent, placedBy);
+    }
+}

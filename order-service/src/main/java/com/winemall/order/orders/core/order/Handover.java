@@ -1,0 +1,259 @@
+package com.winemall.order.orders.core.order;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.core.Internal;
+import com.winemall.order.orders.core.fulfilment.Fulfilment;
+import com.winemall.order.orders.core.fulfilment.Pickup;
+import com.winemall.order.orders.core.fulfilment.Shipment;
+import com.winemall.order.orders.core.fulfilment.StoreId;
+import com.winemall.order.orders.core.order.OrderRevision.Change;
+import com.winemall.order.orders.core.pricing.VatRate;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// A view of an order's fulfilment state: its box, packing, and shipment or pick-up. Not
+/// thread-safe.
+public final class Handover {
+
+    private final Order order;
+    private final OrderState state;
+    private final OrderRevision revision;
+
+    Handover(Order order, OrderState state) {
+        this.order = order;
+        this.state = state;
+        this.revision = order.revision();
+    }
+
+    @Internal
+    public void setBox(OrderId first) {
+        revision.edit().boxId = first;
+    }
+
+    /// An order that was added to a box leaves it.
+    @Internal
+    public void choose(Fulfilment wanted, VatRate vat, long deliveryCost) {
+        moveTo(wanted, vat);
+        revision.edit().boxId = null;
+        order.setBill(state.bill.withDeliveryCost(deliveryCost));
+    }
+
+    @Internal
+    public void changeAddress(Fulfilment wanted, VatRate vat) {
+        moveTo(wanted, vat);
+        revision.edit().addressChangedAt =
+                state.status == OrderStatus.PREPARING ? revision.now() : state.addressChangedAt;
+    }
+
+    private void moveTo(Fulfilment wanted, VatRate vat) {
+        revision.edit().conditions = order.conditions().with(vat);
+        revision.edit().fulfilment = wanted;
+    }
+
+    @Internal
+    public void setPacked(boolean isPacked) {
+        revision.edit().packedAt = isPacked ? revision.now() : null;
+    }
+
+    /// Notes that a slip or a box from before now has too many units. That also holds for an order
+    /// on its way, in case its shipment is withdrawn.
+    @Internal
+    public void markContentsChanged() {
+        if (state.status.isInShop() || state.status == OrderStatus.SHIPPING) {
+            revision.edit().contentsChangedAt = revision.now();
+        }
+        if (state.status.isInShop()) {
+            revision.edit().packedAt = null;
+        }
+    }
+
+    @Internal
+    public void markContentsChecked() {
+        revision.edit().contentsChangedAt = null;
+    }
+
+    @Internal
+    public void ship(Shipment by) {
+        withdrawNumbersExcept(by.trackingNumbers());
+        if (state.shipment == null) {
+            revision.edit().shippedAt = revision.now();
+        }
+        revision.edit().shipment = by;
+        order.move(OrderStatus.SHIPPING, null);
+    }
+
+    @Internal
+    public void withdrawShipment() {
+        withdrawNumbersExcept(List.of());
+        revision.edit().shipment = null;
+        revision.edit().shippedAt = null;
+        revision.edit().packedAt = state.contentsChangedAt == null ? state.packedAt : null;
+        order.move(OrderStatus.PREPARING, null);
+    }
+
+    private void withdrawNumbersExcept(List<String> kept) {
+        var present = state.shipment == null ? List.<String>of() : state.shipment.trackingNumbers();
+        revision.edit().withdrawnNumbers =
+                Stream.concat(state.withdrawnNumbers.stream(), present.stream())
+                        .filter(it -> !kept.contains(it))
+                        .distinct()
+                        .toList();
+    }
+
+    @Internal
+    public void deliver() {
+        revision.edit().receivedAt = revision.now();
+        order.move(OrderStatus.DELIVERED, null);
+    }
+
+    @Internal
+    public void withdrawDelivery() {
+        revision.edit().receivedAt = null;
+        order.move(OrderStatus.SHIPPING, null);
+    }
+
+    @Internal
+    public void makeReady(Pickup waiting) {
+        setCounter(null);
+        revision.edit().pickup = waiting;
+        order.move(OrderStatus.READY, waiting.collectBy());
+    }
+
+    @Internal
+    public void withdrawReadiness() {
+        revision.edit().pickup = null;
+        order.move(OrderStatus.PREPARING, null);
+    }
+
+    @Internal
+    public void setPickup(Pickup next) {
+        if (state.pickup == null) {
+            setCounter(next);
+        } else {
+            revision.edit(Change.INTERNAL).pickup = next;
+        }
+    }
+
+    private void setCounter(@Nullable Pickup next) {
+        if (state.offlinePayment != null) {
+            revision.edit(Change.INTERNAL).offlinePayment = state.offlinePayment.withCounter(next);
+        }
+    }
+
+    /// Returns the pick-up for which the customer can come now. An order that is paid at the
+    /// counter has one without being READY.
+    public @Nullable Pickup openPickup() {
+        if (state.status == OrderStatus.READY) {
+            return state.pickup;
+        }
+        var counter = state.offlinePayment == null ? null : state.offlinePayment.counter();
+        return counter == null || state.status.isEnded() || state.status.isUndecided()
+                ? null
+                : counter.in(Objects.requireNonNull(storeId()))
+                        .until(Objects.requireNonNull(state.paymentDueAt));
+    }
+
+    /// Returns the code with which the order can be collected now, or null if there is none.
+    public @Nullable String code() {
+        var open = openPickup();
+        return open == null ? null : open.code();
+    }
+
+    @Internal
+    public void collect(Pickup ended) {
+        setCounter(null);
+        revision.edit().pickup = ended;
+        revision.edit().receivedAt = revision.now();
+        order.move(OrderStatus.COLLECTED, null);
+    }
+
+    public boolean goesToCountryOf(Fulfilment other) {
+        var own = state.fulfilment == null ? null : state.fulfilment.address();
+        return own != null
+                && other.address() != null
+                && own.country().equals(other.address().country());
+    }
+
+    /// Returns whether the other order is in the same parcel as this one, or is to go into it. An
+    /// order that is on hold stays out, unless it is packed already.
+    public boolean travelsWith(Order other) {
+        return state.boxId != null
+                && state.boxId.equals(other.handover().boxId())
+                && state.status == other.status()
+                && Objects.equals(state.fulfilment, other.fulfilment())
+                && Objects.equals(state.shipment, other.handover().shipment())
+                && !isLeftOutOfBox()
+                && !other.handover().isLeftOutOfBox();
+    }
+
+    private boolean isLeftOutOfBox() {
+        return state.status == OrderStatus.PREPARING
+                && state.hold != null
+                && state.packedAt == null;
+    }
+
+    /// Returns whether the order was added to the box of another one.
+    public boolean isAddedToBox() {
+        return state.boxId != null && !state.boxId.equals(order.id());
+    }
+
+    /// Returns the order with which this order's box began, or null if it travels alone.
+    public @Nullable OrderId boxId() {
+        return state.boxId;
+    }
+
+    /// Returns the country of the order's address, even an erased one, or null if it has none.
+    public @Nullable String country() {
+        var address = state.fulfilment == null ? null : state.fulfilment.address();
+        return address == null ? state.erasedCountry : address.country();
+    }
+
+    public @Nullable String erasedCountry() {
+        return state.erasedCountry;
+    }
+
+    public @Nullable Shipment shipment() {
+        return state.shipment;
+    }
+
+    public @Nullable Instant shippedAt() {
+        return state.shippedAt;
+    }
+
+    /// The tracking numbers that were withdrawn, or replaced by a correction.
+    public List<String> withdrawnNumbers() {
+        return state.withdrawnNumbers;
+    }
+
+    public @Nullable Pickup pickup() {
+        return state.pickup;
+    }
+
+    public @Nullable Instant receivedAt() {
+        return state.receivedAt;
+    }
+
+    public @Nullable Instant addressChangedAt() {
+        return state.addressChangedAt;
+    }
+
+    public @Nullable Instant packedAt() {
+        return state.packedAt;
+    }
+
+    public @Nullable Instant contentsChangedAt() {
+        return state.contentsChangedAt;
+    }
+
+    /// Returns the store in which the order was made ready, or else the one that its customer has
+    /// chosen.
+    public @Nullable StoreId storeId() {
+        if (state.pickup != null) {
+            return state.pickup.storeId();
+        }
+        return state.fulfilment == null ? null : state.fulfilment.storeId();
+    }
+}

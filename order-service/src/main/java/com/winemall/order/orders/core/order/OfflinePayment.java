@@ -1,0 +1,69 @@
+package com.winemall.order.orders.core.order;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.winemall.contracts.PaymentMethod;
+import com.winemall.order.orders.core.fulfilment.Pickup;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/// The ledger of an order paid offline, at pick-up or by bank transfer (ADR 87).
+///
+/// @param choices how many times the customer has chosen a different method or store
+/// @param keptUntil the deadline that the first choice has asked for
+/// @param counter the pick-up that holds the counter code, until the order is ready or collected
+/// @param used how much of the money counts as the order's payment, in minor units
+public record OfflinePayment(
+        @JsonProperty("way") PaymentMethod method,
+        int choices,
+        Instant keptUntil,
+        @Nullable Pickup counter,
+        long used,
+        List<MoneyEntry> entries) {
+
+    public OfflinePayment {
+        entries = List.copyOf(entries);
+    }
+
+    /// Returns what staff have received and not given back as a surplus, in minor units.
+    public long received() {
+        return entries.stream().mapToLong(MoneyEntry::effect).sum();
+    }
+
+    public Optional<MoneyEntry> entry(UUID id) {
+        return entries.stream().filter(it -> it.id().equals(id)).findAny();
+    }
+
+    public OfflinePayment changedTo(PaymentMethod other) {
+        return new OfflinePayment(other, choices + 1, keptUntil, counter, used, entries);
+    }
+
+    public OfflinePayment withCounter(@Nullable Pickup next) {
+        return new OfflinePayment(method, choices, keptUntil, next, used, entries);
+    }
+
+    public OfflinePayment withUsed(long amount) {
+        return new OfflinePayment(method, choices, keptUntil, counter, amount, entries);
+    }
+
+    public OfflinePayment askedUntil(Instant deadline) {
+        return new OfflinePayment(method, choices, deadline, counter, used, entries);
+    }
+
+    public OfflinePayment withoutEntries() {
+        return new OfflinePayment(method, choices, keptUntil, counter, used, List.of());
+    }
+
+    /// Adds the entry, or replaces the one with its id.
+    public OfflinePayment with(MoneyEntry entry) {
+        Map<UUID, MoneyEntry> all = new LinkedHashMap<>();
+        entries.forEach(it -> all.put(it.id(), it));
+        all.put(entry.id(), entry);
+        return new OfflinePayment(
+                method, choices, keptUntil, counter, used, List.copyOf(all.values()));
+    }
+}

@@ -1,0 +1,465 @@
+package com.winemall.order.orders.core.order;
+
+import com.winemall.contracts.Bottles;
+import com.winemall.contracts.CancelReason;
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.DeliveryRate;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.SaleId;
+import com.winemall.contracts.WhenOutOfStock;
+import com.winemall.order.orders.core.Internal;
+import com.winemall.order.orders.core.fulfilment.Fulfilment;
+import com.winemall.order.orders.core.fulfilment.FulfilmentHold;
+import com.winemall.order.orders.core.order.OrderRevision.Change;
+import com.winemall.order.orders.core.pricing.Bill;
+import com.winemall.order.orders.core.pricing.Conditions;
+import com.winemall.order.orders.core.pricing.LineItem;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// The order aggregate root. It holds the status and the bill, and delegates to [BillingState],
+/// [OfflinePaymentState], [Handover] and [OrderRevision]. Amounts are in minor units.
+///
+/// Mutable and not thread-safe. Only the transaction that holds its row lock may change it, through
+/// `LockedOrder`.
+public final class Order {
+
+    /// The maximum number of lines in an order request.
+    public static final int LINES_MAX = 20;
+
+    private final Placement placement;
+    private final OrderState state;
+    private final OrderStatus statusBefore;
+    private final OrderRevision revision;
+
+    /// Rehydrates a stored order.
+    ///
+    /// @param state the mutable state, which this order takes ownership of
+    public Order(Placement placement, OrderState state) {
+        this.placement = placement;
+        this.state = state;
+        this.statusBefore = state.status;
+        this.revision = new OrderRevision(state);
+    }
+
+    /// Creates an order from a customer's or staff member's checkout.
+    public static Order placed(
+            OrderId id,
+            CustomerId customer,
+            List<LineItem> lines,
+            WhenOutOfStock whenOutOfStock,
+            Checkout checkout,
+            @Nullable Fulfilment fulfilment,
+            OrderTimes times,
+            Instant now) {
+        var origin = checkout.placedBy() == null ? OrderOrigin.CHECKOUT : OrderOrigin.STAFF;
+        var terms = new Placement.Terms(origin, whenOutOfStock, null, null, 0);
+        var state = OrderState.pending(lines, checkout, times, now);
+        state.fulfilment = fulfilment;
+        return new Order(Placement.of(id, customer, terms, times, now), state);
+    }
+
+    /// Creates an order that a limited sale places for a customer.
+    public static Order ofSale(
+            OrderId id,
+            CustomerId customer,
+            List<LineItem> lines,
+            Placement.Terms terms,
+            OrderTimes times,
+            Instant now) {
+        return new Order(
+                Placement.of(id, customer, terms, times, now),
+                OrderState.pending(lines, Checkout.NONE, times, now));
+    }
+
+    public BillingState billing() {
+        return new BillingState(this, state);
+    }
+
+    public OfflinePaymentState offline() {
+        return new OfflinePaymentState(this, state);
+    }
+
+    public Handover handover() {
+        return new Handover(this, state);
+    }
+
+    @Internal
+    public OrderRevision revision() {
+        return revision;
+    }
+
+    /// Called once, when the order is placed.
+    @Internal
+    public void agree(Conditions conditions) {
+        state.conditions = conditions;
+    }
+
+    @Internal
+    public void setDeliveryRate(DeliveryRate rate) {
+        revision.edit().conditions = conditions().with(rate);
+    }
+
+    // The saga's outcomes.
+
+    /// Records the version of the saga's outcome.
+    @Internal
+    public void outcomeApplied(long outcomeVersion) {
+        revision.edit(Change.INTERNAL).sagaVersion = outcomeVersion;
+    }
+
+    @Internal
+    public void setDueAt(@Nullable Instant next) {
+        revision.edit(Change.INTERNAL).dueAt = next;
+    }
+
+    @Internal
+    public void backorder(int place, Instant askAgainAt) {
+        revision.edit().position = place;
+        move(OrderStatus.BACKORDERED, askAgainAt);
+    }
+
+    /// Sets the prices once the stock is reserved. A backorder leaves its queue.
+    @Internal
+    public void price(Bill priced) {
+        revision.edit().position = null;
+        setBill(priced);
+    }
+
+    @Internal
+    public void openForPayment(Instant deadline) {
+        revision.edit().deadlineCountsFrom = revision.now();
+        revision.edit().paymentDueAt = deadline;
+        move(OrderStatus.NOTPAYED, deadline);
+    }
+
+    @Internal
+    public void requestCancellation(Cancellation wanted, Instant askAgainAt) {
+        revision.edit().cancellation = wanted;
+        move(state.status, askAgainAt);
+    }
+
+    /// Keeps the note and the message that staff wrote when they cancelled the order.
+    @Internal
+    public void keepNotesOf(Cancellation why) {
+        if (why.reason() == CancelReason.OPERATOR
+                && (why.note() != null || why.message() != null)) {
+            revision.edit().cancellation = why;
+        }
+    }
+
+    /// @param askAgainAt when to resend the event to the saga; null if the saga has ended
+    @Internal
+    public void end(CancelReason why, @Nullable Instant askAgainAt) {
+        revision.edit().reason = why;
+        revision.edit().position = null;
+        move(OrderStatus.endedBy(why), askAgainAt);
+    }
+
+    // The payment.
+
+    @Internal
+    public void startPaying() {
+        require(OrderStatus.NOTPAYED);
+        revision.edit(Change.TRANSIENT).status = OrderStatus.PAYING;
+        revision.edit(Change.TRANSIENT).dueAt = null;
+    }
+
+    @Internal
+    public void authorize(Instant askAgainAt) {
+        require(OrderStatus.PAYING);
+        move(OrderStatus.PAYING, askAgainAt);
+    }
+
+    @Internal
+    public void reopenForPayment() {
+        require(OrderStatus.PAYING);
+        move(OrderStatus.NOTPAYED, state.paymentDueAt);
+    }
+
+    @Internal
+    public void markPaid(boolean byTestPayment) {
+        require(OrderStatus.PAYING);
+        revision.edit().hold = byTestPayment ? FulfilmentHold.TEST_PAYMENT : state.hold;
+        move(OrderStatus.PREPARING, null);
+    }
+
+    /// Moves the payment deadline. It also moves while a payment is under way, so that the customer
+    /// has the extra time if that payment fails.
+    @Internal
+    public void extend(Instant deadline) {
+        revision.edit().paymentDueAt = deadline;
+        move(state.status, state.status == OrderStatus.NOTPAYED ? deadline : state.dueAt);
+    }
+
+    @Internal
+    public void setBill(Bill next) {
+        revision.edit().bill = next;
+        wakeIfDecided();
+    }
+
+    /// Triggers the timer when recorded payments cover the order, or when a reopened order has lost
+    /// its stock, whichever change caused it.
+    @Internal
+    public void wakeIfDecided() {
+        var offline = offline();
+        if (offline.isCovered() || offline.hasLostItsBottles()) {
+            setDueAt(revision.now());
+        }
+    }
+
+    @Internal
+    public void setCheckout(Checkout next) {
+        revision.edit(Change.INTERNAL).checkout = next;
+    }
+
+    @Internal
+    public void erasePersonalData() {
+        var was = state.cancellation;
+        revision.edit(Change.INTERNAL).cancellation =
+                was == null ? null : new Cancellation(was.reason(), null);
+        revision.edit(Change.INTERNAL).erasedCountry = handover().country();
+        revision.edit(Change.INTERNAL).fulfilment = null;
+    }
+
+    @Internal
+    public void move(OrderStatus to, @Nullable Instant due) {
+        var next = revision.edit();
+        next.status = to;
+        next.dueAt = due;
+        wakeIfDecided();
+    }
+
+    @Internal
+    public void require(OrderStatus expected) {
+        if (state.status != expected) {
+            throw new IllegalStateException(id() + " is " + state.status + ", not " + expected);
+        }
+    }
+
+    /// Returns the status that the order had when it was loaded.
+    public OrderStatus statusBefore() {
+        return statusBefore;
+    }
+
+    /// Returns whether the saga refused the order, so that the customer was never asked to pay it.
+    public boolean wasRefused() {
+        return state.status.isEnded() && state.paymentDueAt == null && state.cancellation == null;
+    }
+
+    public boolean awaitsPayment() {
+        return state.status == OrderStatus.NOTPAYED || state.status == OrderStatus.PAYING;
+    }
+
+    /// Whether it awaits a payment, and the deadline has passed.
+    public boolean isOverdue(Instant now) {
+        return awaitsPayment() && !now.isBefore(Objects.requireNonNull(state.paymentDueAt));
+    }
+
+    /// Whether it has left the shop, and all its bottles or all its money were refunded since.
+    public boolean isRefunded() {
+        return state.refunded || (state.status.hasLeft() && units() == 0);
+    }
+
+    /// Returns whether only staff can cancel the order. A customer cannot cancel a packed order,
+    /// because staff have to unpack the parcel.
+    public boolean needsStaffFor(Cancellation wanted) {
+        return state.status == OrderStatus.PREPARING
+                && state.packedAt != null
+                && wanted.reason() == CancelReason.CUSTOMER_REQUEST;
+    }
+
+    /// Creates the cancellation that this caller requests: as the customer if the order is the
+    /// caller's own, and otherwise as staff.
+    ///
+    /// @param note the reason in the caller's words
+    /// @param message the message for the customer; ignored if the caller is the customer
+    public Cancellation cancellationBy(
+            CustomerId caller, @Nullable String note, @Nullable String message) {
+        return customerId().equals(caller)
+                ? new Cancellation(CancelReason.CUSTOMER_REQUEST, note)
+                : new Cancellation(CancelReason.OPERATOR, note, message);
+    }
+
+    public Bottles bottles() {
+        return bill().bottles();
+    }
+
+    /// Returns the units of all lines, in which a case counts once.
+    public int units() {
+        return lines().stream().mapToInt(LineItem::quantity).reduce(0, Math::addExact);
+    }
+
+    /// Returns the offer item whose allotment a line draws from, or null for general stock.
+    public @Nullable SaleId itemOf(LineItem line) {
+        return line.itemId() == null ? saleId() : line.itemId();
+    }
+
+    /// Returns the lines without those that were cancelled or refunded completely.
+    public List<LineItem> linesLeft() {
+        return lines().stream().filter(line -> line.quantity() > 0).toList();
+    }
+
+    public OrderId id() {
+        return placement.id();
+    }
+
+    public CustomerId customerId() {
+        return placement.customerId();
+    }
+
+    public WhenOutOfStock whenOutOfStock() {
+        return placement.terms().whenOutOfStock();
+    }
+
+    public OrderOrigin origin() {
+        return placement.terms().origin();
+    }
+
+    public @Nullable SaleId saleId() {
+        return placement.terms().saleId();
+    }
+
+    public int minimumBottles() {
+        return placement.terms().minimumBottles();
+    }
+
+    public Checkout checkout() {
+        return state.checkout;
+    }
+
+    /// Returns false for a new order that no `OrderBatch` has placed yet.
+    public boolean isPlaced() {
+        return state.conditions != null;
+    }
+
+    /// Call it only for an order that [#isPlaced].
+    public Conditions conditions() {
+        return Objects.requireNonNull(state.conditions);
+    }
+
+    public Instant placedAt() {
+        return placement.at();
+    }
+
+    public Instant waitUntil() {
+        return placement.waitUntil();
+    }
+
+    public @Nullable Duration reservationWindow() {
+        return placement.terms().reservationWindow();
+    }
+
+    public Bill bill() {
+        return state.bill;
+    }
+
+    public List<LineItem> lines() {
+        return state.bill.lines();
+    }
+
+    public long total() {
+        return state.bill.total();
+    }
+
+    public OrderStatus status() {
+        return state.status;
+    }
+
+    public @Nullable CancelReason reason() {
+        return state.reason;
+    }
+
+    public @Nullable Integer position() {
+        return state.position;
+    }
+
+    public @Nullable Instant paymentDueAt() {
+        return state.paymentDueAt;
+    }
+
+    public @Nullable Cancellation cancellation() {
+        return state.cancellation;
+    }
+
+    public @Nullable Instant dueAt() {
+        return state.dueAt;
+    }
+
+    public long sagaVersion() {
+        return state.sagaVersion;
+    }
+
+    public long version() {
+        return state.version;
+    }
+
+    public Instant updatedAt() {
+        return state.updatedAt;
+    }
+
+    public @Nullable Fulfilment fulfilment() {
+        return state.fulfilment;
+    }
+
+    public @Nullable OfflinePayment offlinePayment() {
+        return state.offlinePayment;
+    }
+
+    public @Nullable FulfilmentHold hold() {
+        if (state.hold != null || !state.status.isPaid()) {
+            return state.hold;
+        }
+        if (state.inDoubt) {
+            return FulfilmentHold.IN_DOUBT;
+        }
+        if (state.isShort && state.status.isInShop()) {
+            return FulfilmentHold.SHORT;
+        }
+        return offline().moneyMissing() > 0 ? FulfilmentHold.UNPAID : null;
+    }
+
+    /// Returns the stored hold, which excludes the in-doubt, stock shortage and underpayment holds.
+    public @Nullable FulfilmentHold storedHold() {
+        return state.hold;
+    }
+
+    public boolean isShort() {
+        return state.isShort;
+    }
+
+    /// Returns whether fulfilment and refunds are blocked because the order's records may be
+    /// inconsistent.
+    public boolean isInDoubt() {
+        return state.inDoubt;
+    }
+
+    /// Returns when the ballot winner was emailed; null before that, and for other orders.
+    public @Nullable Instant toldAt() {
+        return state.toldAt;
+    }
+
+    public @Nullable Instant deadlineCountsFrom() {
+        return state.deadlineCountsFrom;
+    }
+
+    public @Nullable OrderId replaces() {
+        return state.replaces;
+    }
+
+    /// A member of staff, with the name at that time.
+    public record Staff(CustomerId id, String name) {}
+
+    /// @param note the internal note, for staff
+    /// @param message what staff wrote for the customer
+    public record Cancellation(
+            CancelReason reason, @Nullable String note, @Nullable String message) {
+
+        public Cancellation(CancelReason reason, @Nullable String note) {
+            this(reason, note, null);
+        }
+    }
+}

@@ -1,0 +1,35 @@
+package com.winemall.order.orders.core.order;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.SaleId;
+import com.winemall.contracts.WhenOutOfStock;
+import java.time.Duration;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/// The immutable part of an order.
+///
+/// @param waitUntil the backorder's expiry time
+public record Placement(
+        OrderId id, CustomerId customerId, Terms terms, Instant at, Instant waitUntil) {
+
+    public static Placement of(
+            OrderId id, CustomerId customer, Terms terms, OrderTimes times, Instant now) {
+        return new Placement(id, customer, terms, now, now.plus(times.waitMax()));
+    }
+
+    /// Where an order comes from, and how it gets its stock.
+    ///
+    /// @param saleId the sale from whose allotment the order draws; absent if it draws from the
+    ///   stock
+    /// @param reservationWindow the time to pay if the customer may be away; absent for the shop's
+    ///   default
+    /// @param minimumBottles the sale's minimum bottles per order; 0 for no minimum
+    public record Terms(
+            OrderOrigin origin,
+            WhenOutOfStock whenOutOfStock,
+            @Nullable SaleId saleId,
+            @Nullable Duration reservationWindow,
+            int minimumBottles) {}
+}

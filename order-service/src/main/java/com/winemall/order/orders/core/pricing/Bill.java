@@ -1,0 +1,92 @@
+package com.winemall.order.orders.core.pricing;
+
+import com.winemall.contracts.Bottles;
+import com.winemall.contracts.PricedLine;
+import com.winemall.contracts.ProductId;
+import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
+import java.util.List;
+import java.util.Objects;
+
+/// What an order costs, in minor units.
+///
+/// @param lines the order lines. Until stock is reserved, they have no names and the amounts are 0
+public record Bill(List<LineItem> lines, long subtotal, long discount, long deliveryCost) {
+
+    public Bill {
+        lines = List.copyOf(lines);
+    }
+
+    public static Bill of(List<LineItem> lines, long deliveryCost) {
+        return new Bill(
+                lines,
+                lines.stream().mapToLong(LineItem::amount).sum(),
+                lines.stream().mapToLong(LineItem::discount).sum(),
+                deliveryCost);
+    }
+
+    /// Returns this bill with the prices and the discount that the saga has decided.
+    public Bill priced(OrderCompleted completed) {
+        var priced = completed.lines().stream().map(this::priced).toList();
+        return new Bill(
+                DiscountShares.add(priced, completed.discount()),
+                completed.subtotal(),
+                completed.discount(),
+                completed.total() - completed.subtotal() + completed.discount());
+    }
+
+    private LineItem priced(PricedLine line) {
+        var ordered = lines.stream().filter(it -> it.productId().equals(line.productId())).toList();
+        var shownPrice =
+                ordered.stream()
+                        .map(LineItem::shownPrice)
+                        .filter(Objects::nonNull)
+                        .findFirst()
+                        .orElse(null);
+        return new LineItem(
+                line.productId(),
+                line.title(),
+                line.unitPrice(),
+                line.quantity(),
+                shownPrice,
+                0,
+                0,
+                line.packSize(),
+                0,
+                ordered.isEmpty() ? null : ordered.getFirst().itemId());
+    }
+
+    /// Returns this bill with another line for the same wine.
+    public Bill with(LineItem line) {
+        return of(
+                lines.stream()
+                        .map(it -> it.productId().equals(line.productId()) ? line : it)
+                        .toList(),
+                deliveryCost);
+    }
+
+    /// Returns a bill of the same wines, without units and without delivery.
+    public Bill emptied() {
+        return of(lines.stream().map(it -> it.withUnits(0)).toList(), 0);
+    }
+
+    /// Returns the total without the delivery.
+    public long wines() {
+        return subtotal - discount;
+    }
+
+    public LineItem lineOf(ProductId wine) {
+        return lines.stream().filter(it -> it.productId().equals(wine)).findAny().orElseThrow();
+    }
+
+    public Bill withDeliveryCost(long cost) {
+        return new Bill(lines, subtotal, discount, cost);
+    }
+
+    public Bottles bottles() {
+        return Bottles.sum(lines, LineItem::bottles);
+    }
+
+    public long total() {
+        return subtotal - discount + deliveryCost;
+    }
+}

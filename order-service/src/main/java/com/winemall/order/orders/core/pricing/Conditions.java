@@ -1,0 +1,42 @@
+package com.winemall.order.orders.core.pricing;
+
+import com.winemall.contracts.DeliveryRate;
+import com.winemall.contracts.order.PurchaseVat;
+import java.math.BigDecimal;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// The merchant's settings under which an order was placed. Later changes do not apply to it.
+///
+/// @param delivery the rate of the order's zone. An order without an address has that of the shop's
+///   own country, because the customer may choose delivery later.
+/// @param vat the destination's VAT rate, or the shop's own for an order without an address
+/// @param withdrawalDays the return window, in days
+public record Conditions(DeliveryRate delivery, VatRate vat, int withdrawalDays) {
+
+    public Conditions with(DeliveryRate rate) {
+        return new Conditions(rate, vat, withdrawalDays);
+    }
+
+    public Conditions with(VatRate rate) {
+        return new Conditions(delivery, rate, withdrawalDays);
+    }
+
+    /// Returns null if the merchant had named no rate.
+    public @Nullable BigDecimal vatPercent() {
+        return vat.percent();
+    }
+
+    /// Returns the agreed rate in the order's own zone, and today's rate in any other.
+    public DeliveryRate rateInZoneOf(DeliveryRate today) {
+        return Objects.equals(today.zone(), delivery.zone()) ? delivery : today;
+    }
+
+    public @Nullable PurchaseVat vatIn(long total) {
+        var percent = vat.percent();
+        return percent == null
+                ? null
+                : new PurchaseVat(
+                        percent, VatRate.vatIn(total, percent), vat.isExport() ? true : null);
+    }
+}

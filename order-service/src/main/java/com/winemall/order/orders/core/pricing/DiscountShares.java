@@ -1,0 +1,63 @@
+package com.winemall.order.orders.core.pricing;
+
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.ToLongFunction;
+
+/// Prorates a discount across lines by price. The split is deterministic, and the shares sum
+/// exactly to the discount.
+public final class DiscountShares {
+
+    private DiscountShares() {}
+
+    /// @param discount the additional discount in minor units, at most the price of all lines
+    public static List<LineItem> add(List<LineItem> lines, long discount) {
+        return split(lines, discount, LineItem::price, LineItem::plusCouponShare);
+    }
+
+    /// Like [#add], for an amount that staff refund for the whole order.
+    public static List<LineItem> addGoodwill(List<LineItem> lines, long amount) {
+        return split(lines, amount, LineItem::price, LineItem::plusGoodwill);
+    }
+
+    /// Takes a part of the coupon's discount away again, in proportion to what each line can lose.
+    public static List<LineItem> remove(
+            List<LineItem> lines, long discount, ToLongFunction<LineItem> atStake) {
+        return split(lines, discount, atStake, (line, part) -> line.plusCouponShare(-part));
+    }
+
+    private static List<LineItem> split(
+            List<LineItem> lines,
+            long amount,
+            ToLongFunction<LineItem> weight,
+            BiFunction<LineItem, Long, LineItem> withPart) {
+        if (amount == 0) {
+            return lines;
+        }
+        long all = lines.stream().mapToLong(weight).sum();
+        if (amount < 0 || amount > all) {
+            throw new IllegalArgumentException("no discount of %d on %d".formatted(amount, all));
+        }
+        List<LineItem> changed = new ArrayList<>(lines.size());
+        long weightSoFar = 0;
+        long amountSoFar = 0;
+        for (var line : lines) {
+            // The running total is rounded instead of each share, so no remainder is left at the
+            // end.
+            weightSoFar += weight.applyAsLong(line);
+            long next = part(amount, weightSoFar, all);
+            changed.add(withPart.apply(line, next - amountSoFar));
+            amountSoFar = next;
+        }
+        return changed;
+    }
+
+    private static long part(long discount, long price, long all) {
+        return BigInteger.valueOf(discount)
+                .multiply(BigInteger.valueOf(price))
+                .divide(BigInteger.valueOf(all))
+                .longValueExact();
+    }
+}

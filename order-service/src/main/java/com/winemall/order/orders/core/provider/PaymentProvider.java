@@ -1,0 +1,347 @@
+package com.winemall.order.orders.core.provider;
+
+import com.winemall.contracts.OrderId;
+import java.net.URI;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// The port to a payment provider. Operations are idempotent: a retry with the same key gets the
+/// same response. An operation whose result is uncertain returns [Unknown]. Adapters must be
+/// thread-safe.
+///
+/// Some providers authorise first and capture later. Others charge immediately and return
+/// [Charged], so there is nothing to capture and only a refund can reverse the payment.
+///
+/// Amounts are in ISO 4217 minor units. An adapter converts them if its provider uses other units.
+public interface PaymentProvider {
+
+    /// Returns false in a shop that has no payment provider yet. No payment may begin there.
+    default boolean isSetUp() {
+        return true;
+    }
+
+    /// Returns false if it is known that the provider cannot charge amounts of this currency.
+    ///
+    /// @param currency its ISO 4217 code
+    default boolean canCharge(String currency) {
+        return true;
+    }
+
+    /// Begins a payment. No money moves until [#authorize].
+    ///
+    /// @param returnTo the return URL, which receives the token for [#authorize] as `paymentKey`
+    Begun begin(Charge charge, URI returnTo);
+
+    /// Creates the provider's record of an attempt, for providers that choose the id themselves.
+    /// The caller stores that id before it calls [#authorize], so no money is ever reserved under
+    /// an id that is lost. The record of an earlier attempt is either reused or closed.
+    default Opening open(Charge charge) {
+        return new Opened(charge.reference());
+    }
+
+    /// Confirms a payment. The amount comes from the order, never from the customer's browser.
+    Authorization authorize(Charge charge, PaymentToken token);
+
+    /// Captures an authorised payment.
+    Capture capture(Charge charge);
+
+    /// Voids any authorisation and closes the intent, so that a late authorisation is rejected.
+    Release release(Charge charge);
+
+    /// Refunds captured money. The caller has checked with [#find] that the provider has no refund
+    /// with the request's name yet.
+    ///
+    /// @param charge the charge, with the reference from the [Intent]
+    RefundAnswer refund(Charge charge, RefundRequest request);
+
+    Found find(Charge charge);
+
+    /// Looks up a captured payment's card fingerprint, never the card number.
+    default CardLookup cardOf(Charge charge) {
+        return new CardFound(null);
+    }
+
+    /// Returns one page of the provider's records that changed in a period, in any order.
+    ///
+    /// @param until the end of the period, exclusive
+    /// @param cursor the pagination cursor from the previous page; null for the first
+    /// @throws LedgerUnavailable if the provider does not respond
+    LedgerPage ledger(Instant from, Instant until, @Nullable String cursor);
+
+    /// Verifies a webhook, and returns which payment it is about. The caller does not rely on the
+    /// state in the webhook, but asks the provider for it.
+    ///
+    /// @param headers the request headers, with lower-case names
+    Notice read(Map<String, String> headers, byte[] body);
+
+    /// @param next the next page's cursor; null on the last page
+    record LedgerPage(List<LedgerEntry> entries, @Nullable String next) {}
+
+    /// @param refunded the refunded part of the captured amount, in minor units
+    /// @param reference the provider's own id of the payment, if [#find] cannot do without it
+    record LedgerEntry(
+            OrderId orderId,
+            Money money,
+            long amount,
+            long refunded,
+            PaymentMode mode,
+            @Nullable String reference) {
+
+        public LedgerEntry(
+                OrderId orderId, Money money, long amount, long refunded, PaymentMode mode) {
+            this(orderId, money, amount, refunded, mode, null);
+        }
+
+        public LedgerEntry withReference(@Nullable String known) {
+            return new LedgerEntry(orderId, money, amount, refunded, mode, known);
+        }
+    }
+
+    /// @param name the refund's name, which the provider stores and a retry reuses
+    /// @param left the refundable balance before this refund, in minor units; some providers reject
+    ///   the refund if it has changed
+    record RefundRequest(String name, long amount, long left) {}
+
+    sealed interface Begun {}
+
+    sealed interface Opening {}
+
+    sealed interface Answer {}
+
+    sealed interface Authorization extends Answer {}
+
+    sealed interface Capture extends Answer {}
+
+    sealed interface Release {}
+
+    sealed interface RefundAnswer {}
+
+    sealed interface Found {}
+
+    sealed interface Notice {}
+
+    sealed interface CardLookup {}
+
+    /// @param fingerprint the card fingerprint; null if the provider has none, or no card was used
+    record CardFound(@Nullable String fingerprint) implements CardLookup {}
+
+    /// The hosted payment page that the customer is redirected to.
+    ///
+    /// @param url the provider's page, or `/pay/{id}` if its window needs a script of its own
+    /// @param parameters the parameters for that script
+    record PaymentPage(URI url, Map<String, String> parameters) implements Begun {}
+
+    /// @param reference the provider's own id of the payment; null if it has none yet
+    record Opened(@Nullable String reference) implements Opening {}
+
+    /// @param reference the provider's own id of the payment
+    record Authorized(@Nullable String reference) implements Authorization {}
+
+    /// The provider has charged the customer at once, so there is nothing to capture.
+    ///
+    /// @param reference the provider's own id of the payment
+    record Charged(@Nullable String reference) implements Authorization {}
+
+    /// The provider declined the card, and has said that it took no money.
+    record Declined(String reason) implements Authorization {}
+
+    /// The provider took money that does not count for the order, because the amount or the
+    /// [PaymentMode] differs, or the payment was closed. Any money that the provider still has is
+    /// returned when the order ends.
+    record Rejected(String reason) implements Authorization {}
+
+    /// The customer has to complete a step at the provider's page, and then pay again. No money
+    /// moves until then.
+    record ActionRequired(URI url) implements Authorization {}
+
+    /// The request had no effect: the provider was unreachable or reported itself unavailable. This
+    /// says nothing about earlier requests, or about what the customer did in the provider's
+    /// window.
+    record NotDone(String reason) implements Authorization, Begun, Opening {}
+
+    record Captured() implements Capture {}
+
+    /// The authorisation is no longer valid.
+    record CaptureRefused(String reason) implements Capture {}
+
+    record Released() implements Release, Answer {}
+
+    /// The money was captured before and has to be refunded.
+    record AlreadyCaptured() implements Release {}
+
+    /// The money of an order that has ended was captured, and a refund has to return it.
+    record RefundDue(long amount) implements Answer {}
+
+    /// The provider has charged an order that was paid at pick-up or by transfer.
+    ///
+    /// @param isLeft whether it cannot refund that money; otherwise it has accepted the refund
+    record PaidTwice(long amount, boolean isLeft) implements Answer {}
+
+    record Refunded() implements RefundAnswer {}
+
+    /// The provider has accepted the refund. It may still fail.
+    record RefundPending() implements RefundAnswer {}
+
+    /// A retryable refund failure. Providers count the attempts.
+    record RefundRefused(String reason) implements RefundAnswer, Answer {}
+
+    /// A permanent refund failure.
+    record RefundFailed(String reason) implements RefundAnswer {}
+
+    /// The payment is disputed, so a refund and a chargeback could pay the customer twice.
+    record Disputed() implements RefundAnswer {}
+
+    /// The provider was not asked, because the order is in doubt.
+    record InDoubt() implements RefundAnswer {}
+
+    /// The payment was charged back.
+    record ChargedBack() implements RefundAnswer {}
+
+    /// The provider's state of an intent.
+    ///
+    /// @param attempt the last authorisation attempt that it received; 0 if it does not say
+    /// @param reference the provider's own id of the payment
+    /// @param refunded the refunded part of the captured amount, in minor units
+    /// @param refunds the refund results, keyed by request name
+    record Intent(
+            Money money,
+            int attempt,
+            @Nullable String reference,
+            long amount,
+            long refunded,
+            PaymentMode mode,
+            Map<String, RefundAnswer> refunds,
+            List<Dispute> disputes)
+            implements Found {
+
+        /// Returns what this intent means for an attempt to pay. Returns empty if the intent has no
+        /// money, or has only reserved money of another amount or currency.
+        ///
+        /// @param expected the shop's payment mode
+        public Optional<Authorization> answerTo(Charge charge, PaymentMode expected) {
+            if (money == Money.NONE) {
+                return Optional.empty();
+            }
+            if (money == Money.RETURNED) {
+                return Optional.of(new Rejected("the payment was closed"));
+            }
+            if (mode.test() != expected.test()) {
+                return Optional.of(
+                        new Rejected(
+                                mode.test()
+                                        ? "this shop takes no test payments"
+                                        : "this shop is being tried out, and takes test payments only"));
+            }
+            boolean isOurs = mode.equals(expected) && amount == charge.amount();
+            if (money == Money.AUTHORIZED) {
+                return isOurs ? Optional.of(new Authorized(reference)) : Optional.empty();
+            }
+            return Optional.of(
+                    isOurs ? new Charged(reference) : new Rejected("another amount was paid"));
+        }
+
+        /// Returns the amount that is authorised, or captured and not refunded, in minor units.
+        public long atProvider() {
+            return money == Money.AUTHORIZED || money == Money.CAPTURED ? amount - refunded : 0;
+        }
+
+        public LedgerEntry entry(OrderId order) {
+            return new LedgerEntry(order, money, amount, refunded, mode);
+        }
+    }
+
+    /// A payment dispute that a customer has raised with their bank.
+    ///
+    /// @param id the provider's dispute ID, unique within the payment
+    /// @param status the dispute status. `LOST` means a chargeback, and `CLOSED` that the shop
+    ///   keeps the payment
+    /// @param amount the disputed amount, in minor units of the shop's currency
+    /// @param reason the reason reported by the provider
+    /// @param respondBy the deadline for submitting evidence, if the provider sets one
+    /// @param openedAt when the dispute was opened
+    record Dispute(
+            String id,
+            DisputeStatus status,
+            long amount,
+            String reason,
+            @Nullable Instant respondBy,
+            Instant openedAt) {
+
+        public Dispute with(DisputeStatus next, Instant opened) {
+            return new Dispute(id, next, amount, reason, respondBy, opened);
+        }
+
+        /// Generates a dispute ID, for providers that do not assign one.
+        ///
+        /// @param index the zero-based index among the payment's disputes
+        public static String idAt(int index) {
+            return "dispute-" + (index + 1);
+        }
+    }
+
+    enum DisputeStatus {
+        OPEN,
+        /// The payment was charged back.
+        LOST,
+        /// The shop keeps the money.
+        CLOSED
+    }
+
+    record NotKnown() implements Found {}
+
+    /// The response was missing or unexpected, so the operation may have succeeded.
+    record Unknown(String reason)
+            implements Authorization,
+                    Capture,
+                    Release,
+                    RefundAnswer,
+                    Found,
+                    Answer,
+                    Notice,
+                    CardLookup {}
+
+    /// @param approved the token of a payment that the customer has approved at the provider's
+    ///   page, and that this service still has to confirm; null if the webhook is about something
+    ///   else
+    record About(OrderId orderId, @Nullable PaymentToken approved) implements Notice {}
+
+    /// A payment is disputed. The provider's record of the payment may not list the dispute.
+    record DisputeOpened(OrderId orderId) implements Notice {}
+
+    /// The webhook is not about a payment of this shop, or reports a change that needs no action.
+    record Irrelevant() implements Notice {}
+
+    record BadSignature() implements Notice {}
+
+    enum Money {
+        NONE,
+        AUTHORIZED,
+        CAPTURED,
+        /// The payment was voided or refunded, and the intent is closed.
+        RETURNED
+    }
+
+    class LedgerUnavailable extends RuntimeException {
+
+        private static final long serialVersionUID = 1;
+
+        private final boolean isKeyRefused;
+
+        public LedgerUnavailable(String reason) {
+            this(reason, false);
+        }
+
+        public LedgerUnavailable(String reason, boolean isKeyRefused) {
+            super(reason);
+            this.isKeyRefused = isKeyRefused;
+        }
+
+        /// Returns true if the provider rejected the shop's API key.
+        public boolean isKeyRefused() {
+            return isKeyRefused;
+        }
+    }
+}

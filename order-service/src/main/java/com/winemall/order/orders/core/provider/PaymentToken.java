@@ -1,0 +1,14 @@
+package com.winemall.order.orders.core.provider;
+
+/// The provider's token for a customer's card.
+public record PaymentToken(String value) {
+
+    /// The placeholder token for orders that cost nothing.
+    public static final PaymentToken NONE = new PaymentToken("none");
+
+    /// A token is a secret and must not appear in logs.
+    @Override
+    public String toString() {
+        return "PaymentToken[secret]";
+    }
+}

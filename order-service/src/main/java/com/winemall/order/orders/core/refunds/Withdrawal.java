@@ -1,0 +1,155 @@
+package com.winemall.order.orders.core.refunds;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.OrderLine;
+import com.winemall.contracts.PricedLine;
+import com.winemall.contracts.ProductId;
+import com.winemall.contracts.ReturnReason;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/// A return. If only some units are received or refunded, they keep this ID and the remainder
+/// becomes a separate return.
+///
+/// @param id the return ID
+/// @param orderId the order ID
+/// @param productId the product ID
+/// @param name the wine's name
+/// @param quantity the number of units in the return
+/// @param status the return status. `ENDED` means closed without a refund
+/// @param requestedAt when the return was requested
+/// @param settledAt when the return was refunded or closed
+/// @param refundedInAdvance whether the units were refunded and have not yet been received
+/// @param deduction the amount withheld from the refund, in minor units of the shop's currency
+/// @param reason the return reason, as given by the customer or corrected by staff
+public record Withdrawal(
+        UUID id,
+        OrderId orderId,
+        ProductId productId,
+        String name,
+        int quantity,
+        Status status,
+        Instant requestedAt,
+        @Nullable Instant settledAt,
+        boolean refundedInAdvance,
+        long deduction,
+        ReturnReason reason) {
+
+    public static Withdrawal requested(
+            UUID id,
+            OrderId order,
+            PricedLine line,
+            int quantity,
+            ReturnReason reason,
+            Instant now) {
+        return new Withdrawal(
+                id,
+                order,
+                line.productId(),
+                line.title().en(),
+                quantity,
+                Status.REQUESTED,
+                now,
+                null,
+                false,
+                0,
+                reason);
+    }
+
+    /// Returns whether staff wait for the bottles.
+    public boolean awaitsBottles() {
+        return status == Status.REQUESTED || refundedInAdvance;
+    }
+
+    public OrderLine units() {
+        return new OrderLine(productId, quantity);
+    }
+
+    public Withdrawal part(UUID partId, int units) {
+        return new Withdrawal(
+                partId,
+                orderId,
+                productId,
+                name,
+                units,
+                status,
+                requestedAt,
+                settledAt,
+                refundedInAdvance,
+                deduction,
+                reason);
+    }
+
+    /// @param found the reason determined by staff; null keeps the current one
+    public Withdrawal corrected(@Nullable ReturnReason found) {
+        return new Withdrawal(
+                id,
+                orderId,
+                productId,
+                name,
+                quantity,
+                status,
+                requestedAt,
+                settledAt,
+                refundedInAdvance,
+                deduction,
+                Objects.requireNonNullElse(found, reason));
+    }
+
+    public Withdrawal refunded(boolean inAdvance, long deducted, Instant now) {
+        return new Withdrawal(
+                id,
+                orderId,
+                productId,
+                name,
+                quantity,
+                Status.REFUNDED,
+                requestedAt,
+                Objects.requireNonNullElse(settledAt, now),
+                inAdvance,
+                deducted,
+                reason);
+    }
+
+    /// Returns this withdrawal once staff no longer wait for its bottles. A refund stays.
+    public Withdrawal ended(Instant now) {
+        return refundedInAdvance
+                ? refunded(false, 0, now)
+                : new Withdrawal(
+                        id,
+                        orderId,
+                        productId,
+                        name,
+                        quantity,
+                        Status.ENDED,
+                        requestedAt,
+                        now,
+                        false,
+                        0,
+                        reason);
+    }
+
+    public enum Status {
+        /// Staff do not have the bottles yet, and have not refunded them.
+        REQUESTED,
+        REFUNDED,
+        /// The customer keeps the bottles, or they could not be taken back.
+        ENDED
+    }
+
+    /// What staff record when bottles have come back.
+    ///
+    /// @param quantity the units received; null for all units of the return
+    /// @param deduction the amount withheld from the refund, in minor units
+    /// @param restock whether they are sold again
+    /// @param message the message sent to the customer with the refund
+    /// @param reason the return reason; null keeps the customer's
+    public record Receipt(
+            @Nullable Integer quantity,
+            long deduction,
+            boolean restock,
+            @Nullable String message,
+            @Nullable ReturnReason reason) {}
+}

@@ -1,0 +1,117 @@
+package com.winemall.order.orders.core.rules;
+
+import com.winemall.order.orders.core.billing.Adjustment;
+import com.winemall.order.orders.core.billing.AdjustmentId;
+import com.winemall.order.orders.core.billing.BillChange;
+import com.winemall.order.orders.core.billing.Box;
+import com.winemall.order.orders.core.billing.BoxMember;
+import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.core.pricing.LineItem;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Stores the bills that [Box] computes, and refunds each order any decrease.
+///
+/// Not thread-safe. Use it only in the transaction that holds the order lock.
+record BillingRules(Order order, OrderBatch batch) {
+
+    /// Returns this order's box as it is now. Its other orders are locked from now on.
+    Box box() {
+        return Box.of(
+                Stream.concat(Stream.of(order), batch.othersInBoxOf(order).stream()).toList());
+    }
+
+    /// Called when the order joins a box, and when its payment succeeds or fails.
+    void repriceBox() {
+        if (order.handover().boxId() != null) {
+            var before = box();
+            var after = before.after(before.member(order.id()));
+            settleOthers(before, after);
+            settle(before, after);
+        }
+    }
+
+    /// Called before the order ends. It keeps its bill and is refunded in full, except that a
+    /// customer's own cancellation may retain the delivery cost for the rest of its box.
+    void orderEnds(boolean isCustomersChoice) {
+        if (!order.status().isPaid()) {
+            return;
+        }
+        var before = box();
+        var member = before.member(order.id());
+        var units = order.linesLeft().stream().map(LineItem::toOrderLine).toList();
+        var after =
+                before.after(
+                        isCustomersChoice
+                                ? member.without(units, units)
+                                : member.without(units, List.of()).with(member.bill().emptied()));
+        order.billing().setBasis(after.member(order.id()).basis());
+        order.billing().keepForBox(after.member(order.id()).bill().total());
+        settleOthers(before, after);
+    }
+
+    void settleOthers(Box before, Box after) {
+        for (var member : after.members()) {
+            if (!member.id().equals(order.id())) {
+                new BillingRules(batch.get(member.id()).order(), batch).settle(before, after);
+            }
+        }
+    }
+
+    /// Applies a change of the box that leaves this order its units.
+    private void settle(Box before, Box after) {
+        if (!after.member(order.id()).equals(before.member(order.id()))) {
+            store(after.member(order.id()));
+            var difference = new BillChange(order.id(), before, after, 0, 0);
+            if (difference.refund() > 0) {
+                batch.adjustments.put(refund(difference, List.of(), null, null));
+            }
+        }
+    }
+
+    void store(BoxMember owed) {
+        order.billing().setBasis(owed.basis());
+        if (order.status().isEnded()) {
+            order.billing().keepForBox(owed.bill().total());
+        } else {
+            order.setBill(owed.bill());
+        }
+    }
+
+    /// Requests the refund of a difference, and returns its adjustment for the caller to store.
+    Adjustment refund(
+            BillChange difference,
+            List<LineItem> removed,
+            @Nullable String reason,
+            @Nullable String message) {
+        var id = new AdjustmentId(batch.ids.get());
+        long amount = difference.refund();
+        if (amount > 0) {
+            var payment = Objects.requireNonNull(batch.payments.find(order));
+            if (order.status().hasLeft()
+                    && amount == payment.rest()
+                    && !order.billing().basis().keepsUnitsWithoutGoodwill()) {
+                order.billing().markRefunded();
+            }
+            batch.payments.put(payment.partlyRefunded(amount, batch.now));
+            new RefundRules(order, batch).request(id.value(), amount);
+        }
+        return new Adjustment(
+                id,
+                order.id(),
+                order.version(),
+                removed,
+                difference.billBefore(),
+                difference.billAfter(),
+                amount,
+                difference.retained(),
+                difference.repriced(),
+                reason,
+                message,
+                batch.now,
+                null,
+                null);
+    }
+}

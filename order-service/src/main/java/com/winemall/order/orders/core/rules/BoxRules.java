@@ -1,0 +1,247 @@
+package com.winemall.order.orders.core.rules;
+
+import com.winemall.contracts.CancelReason;
+import com.winemall.contracts.order.OrderEvent.OrderAddedToBox;
+import com.winemall.order.orders.core.billing.BoxMember;
+import com.winemall.order.orders.core.fulfilment.Fulfilment;
+import com.winemall.order.orders.core.fulfilment.Shipment;
+import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.core.order.OrderStatus;
+import com.winemall.order.orders.core.rules.FulfilmentRules.Outcome;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/// Combined shipping: sends several of a customer's orders in one box, with one delivery charge and
+/// one packing slip (ADR 60). Each order keeps its own payment, refunds and saga. Shipping steps
+/// apply atomically to the whole box, and a lone order is a box of one.
+///
+/// Not thread-safe. Use it only in the transaction that holds the order lock.
+public record BoxRules(Order order, OrderBatch batch) {
+
+    /// Orders that have ended count too, because each change locks and prices all of them.
+    public static final int ORDERS_MAX = 10;
+
+    static final String HAS_ADDED_ORDERS =
+            "Other orders travel with this one. Cancel those first, or ask the shop";
+
+    /// Adds this unpaid order to a paid one that is not packed yet. It gets that order's address,
+    /// and pays only what it adds to the cost of the delivery.
+    ///
+    /// @param first another order of the same batch
+    public Outcome addTo(Order first) {
+        if (order.handover().isAddedToBox() && first.id().equals(order.handover().boxId())) {
+            return new Outcome.Done(order);
+        }
+        if (order.status() != OrderStatus.NOTPAYED) {
+            return new Outcome.WrongStatus(order);
+        }
+        if (order.offline().paysAtPickup()) {
+            return new Outcome.NotForDelivery(order);
+        }
+        var destination = first.fulfilment();
+        if (destination == null
+                || destination.type() != Fulfilment.Type.DELIVERY
+                || !isOpen(first)) {
+            return new Outcome.BoxClosed();
+        }
+        var offer = batch.settings.fulfilment();
+        if (!offer.delivery()) {
+            return new Outcome.DeliveryNotOffered();
+        }
+        if (!offer.reaches(destination)) {
+            return new Outcome.CountryNotServed();
+        }
+        if (!isPricedFor(first, destination)) {
+            return new Outcome.BoxClosed();
+        }
+        if (order.bill().wines() < batch.settings.payments().chargeMin()) {
+            return new Outcome.TooCheap();
+        }
+        order.setDeliveryRate(offer.rateFor(order, destination));
+        var vat = new VatRules(order, batch).rebookTo(destination);
+        order.handover().choose(destination, vat, 0);
+
+        order.handover().setBox(first.id());
+        first.handover().setBox(first.id());
+        new BillingRules(order, batch).repriceBox();
+        batch.publish(
+                new OrderAddedToBox(
+                        order.id(), order.version(), order.customerId(), first.id(), batch.now));
+        return new Outcome.Done(order);
+    }
+
+    /// An added order cannot take further ones. Otherwise one delivery cost could pay for parcel
+    /// after parcel. Nor can a replacement, because its customer pays no delivery cost.
+    private boolean isOpen(Order first) {
+        return first.customerId().equals(order.customerId())
+                && first.status() == OrderStatus.PREPARING
+                && first.handover().packedAt() == null
+                && first.hold() == null
+                && first.replaces() == null
+                && !first.handover().isAddedToBox()
+                && batch.othersInBoxOf(first).size() + 1 < ORDERS_MAX;
+    }
+
+    /// The first order's rate prices the whole box, so it has to be the rate of the box's address.
+    private boolean isPricedFor(Order first, Fulfilment destination) {
+        return BoxMember.of(first).basis().sent()
+                && batch.settings
+                        .fulfilment()
+                        .rateFor(first, destination)
+                        .equals(first.conditions().delivery());
+    }
+
+    /// Returns whether another order of the box is being paid. The contents of the box and the
+    /// price of its delivery depend on the result.
+    boolean awaitsOtherPayment() {
+        return batch.othersInBoxOf(order).stream()
+                .anyMatch(it -> it.status() == OrderStatus.PAYING);
+    }
+
+    /// Changes the address of all orders in the box that have not left the shop.
+    public Outcome changeAddress(Fulfilment wanted, boolean byStaff) {
+        var others =
+                batch.othersInBoxOf(order).stream()
+                        .filter(it -> it.status() == OrderStatus.PREPARING || it.awaitsPayment())
+                        .filter(it -> !wanted.equals(it.fulfilment()))
+                        .toList();
+        if (others.stream().anyMatch(it -> it.handover().packedAt() != null)) {
+            return new Outcome.Packed();
+        }
+        if (!byStaff && others.stream().anyMatch(it -> rulesOf(it).changesTaxOfPaidOrder(wanted))) {
+            return new Outcome.CountryIsFixed();
+        }
+        var outcome = rulesOf(order).changeAddress(wanted, byStaff);
+        if (outcome instanceof Outcome.Done) {
+            for (var other : others) {
+                var vat = new VatRules(other, batch).rebookTo(wanted);
+                other.handover().changeAddress(wanted, vat);
+                if (other.status() == OrderStatus.PREPARING) {
+                    batch.publish(OrderEvents.addressChanged(other, byStaff, batch.settings));
+                }
+            }
+        }
+        return outcome;
+    }
+
+    /// Packs the paid orders of the box. One that is on hold stays out, and is sent later.
+    public Outcome pack() {
+        var others = companions();
+        return onHold(others).orElseGet(() -> forAll(others, ShippingRules::pack));
+    }
+
+    public Outcome unpack() {
+        return forAll(companions(), ShippingRules::unpack);
+    }
+
+    /// An order that shares its box is shipped only when all of the box is marked as packed,
+    /// because a slip may have been printed before an order was added, cancelled or put on hold.
+    /// Unpaid orders have missed the parcel, and get their own delivery costs again.
+    public Outcome ship(Shipment shipment) {
+        var others = companions();
+        if (order.handover().boxId() != null
+                && order.status() == OrderStatus.PREPARING
+                && order.hold() == null
+                && (awaitsOtherPayment()
+                        || Stream.concat(Stream.of(order), others.stream())
+                                .anyMatch(it -> it.handover().packedAt() == null))) {
+            return new Outcome.BoxNotPacked();
+        }
+        var outcome = onHold(others).orElseGet(() -> forAll(others, it -> it.ship(shipment)));
+        if (outcome instanceof Outcome.Done) {
+            batch.othersInBoxOf(order).stream()
+                    .filter(it -> it.status() == OrderStatus.NOTPAYED)
+                    .forEach(this::takeOut);
+        }
+        return outcome;
+    }
+
+    public Outcome withdrawShipment() {
+        var others = companions();
+        if (order.status() == OrderStatus.SHIPPING && others.stream().anyMatch(Order::isRefunded)) {
+            return new Outcome.Refunded();
+        }
+        return forAll(others, ShippingRules::withdrawShipment);
+    }
+
+    public Outcome deliver() {
+        return forAll(companions(), ShippingRules::deliver);
+    }
+
+    public Outcome withdrawDelivery() {
+        return forAll(companions(), ShippingRules::withdrawDelivery);
+    }
+
+    /// Returns whether this cancellation would refund the delivery cost of a box that still has
+    /// other paid orders. Staff can cancel nevertheless, and the shop then bears the cost.
+    boolean prevents(Order.Cancellation wanted) {
+        return wanted.reason() == CancelReason.CUSTOMER_REQUEST
+                && order.status() == OrderStatus.PREPARING
+                && !order.handover().isAddedToBox()
+                && batch.othersInBoxOf(order).stream()
+                        .anyMatch(it -> it.status().isPaid() || it.status() == OrderStatus.PAYING);
+    }
+
+    /// Called when the order ends. If it was packed, the box must be repacked without it. If the
+    /// customer cancelled the box's first order, the unpaid ones are charged their own delivery
+    /// again.
+    void ended() {
+        boolean wasGivenUp =
+                !order.handover().isAddedToBox() && order.reason() == CancelReason.CUSTOMER_REQUEST;
+        if (order.handover().packedAt() == null && !wasGivenUp) {
+            return;
+        }
+        for (var other : batch.othersInBoxOf(order)) {
+            if (other.status() == OrderStatus.PREPARING) {
+                new ShippingRules(other, batch).unpack();
+            } else if (wasGivenUp && other.status() == OrderStatus.NOTPAYED) {
+                takeOut(other);
+            }
+        }
+    }
+
+    private void takeOut(Order unpaid) {
+        rulesOf(unpaid).choose(Objects.requireNonNull(unpaid.fulfilment()));
+    }
+
+    /// Returns the other orders that are in the same parcel as this one, or are to go into it.
+    private List<Order> companions() {
+        return batch.othersInBoxOf(order).stream().filter(order.handover()::travelsWith).toList();
+    }
+
+    private static Optional<Outcome> onHold(List<Order> others) {
+        return others.stream()
+                .filter(it -> it.status() == OrderStatus.PREPARING)
+                .flatMap(it -> Stream.ofNullable(it.hold()))
+                .findFirst()
+                .map(Outcome.OnHold::new);
+    }
+
+    /// The others have this order's status, address and shipment, so a step that this order can
+    /// take is possible for them, too. The exception is one that was refunded on its way, and keeps
+    /// its old numbers.
+    private Outcome forAll(List<Order> others, Function<ShippingRules, Outcome> step) {
+        var outcome = step.apply(new ShippingRules(order, batch));
+        if (outcome instanceof Outcome.Done) {
+            for (var other : others) {
+                var its = step.apply(new ShippingRules(other, batch));
+                if (!(its instanceof Outcome.Done || its instanceof Outcome.Refunded)) {
+                    throw new IllegalStateException(
+                            other.id()
+                                    + " cannot follow "
+                                    + order.id()
+                                    + " in their box: "
+                                    + its.getClass().getSimpleName());
+                }
+            }
+        }
+        return outcome;
+    }
+
+    private FulfilmentRules rulesOf(Order member) {
+        return new FulfilmentRules(member, batch);
+    }
+}

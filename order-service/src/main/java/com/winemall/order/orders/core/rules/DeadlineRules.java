@@ -1,0 +1,180 @@
+package com.winemall.order.orders.core.rules;
+
+import com.winemall.contracts.QuietHours;
+import com.winemall.order.orders.core.fulfilment.FulfilmentHold;
+import com.winemall.order.orders.core.fulfilment.Pickup;
+import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.core.order.OrderOrigin;
+import com.winemall.order.orders.core.order.OrderRevision.Change;
+import com.winemall.order.orders.core.order.OrderStatus;
+import com.winemall.order.orders.core.rules.ExtensionRules.Outcome;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+
+/// Extends payment and pick-up deadlines when the customer cannot use the time, or when staff grant
+/// more. A deadline is never shortened, because the customer has been notified of it.
+///
+/// Not thread-safe. Use it only in the transaction that holds the order lock.
+public record DeadlineRules(Order order, OrderBatch batch) {
+
+    /// Staff can set a deadline up to this far ahead. The limit catches a mistyped year.
+    private static final Duration AHEAD_MAX = Duration.ofDays(90);
+
+    /// An email delayed for longer stops withholding the bottles from the next lot.
+    private static final Duration MAIL_DELAY_MAX = Duration.ofDays(3);
+
+    /// Records when a ballot winner was emailed. Idempotent: only the first report counts.
+    public void told(Instant at) {
+        if (order.toldAt() == null) {
+            order.revision().edit(Change.INTERNAL).toldAt = at;
+            skipClosedDays();
+            followMail();
+        }
+    }
+
+    /// Gives a ballot winner the full payment window, starting when the email was sent, or now if
+    /// it is still unsent.
+    ///
+    /// @return whether the deadline moves, which it does when product-service has replied
+    boolean followMail() {
+        if (order.origin() != OrderOrigin.BALLOT
+                || order.status() != OrderStatus.NOTPAYED
+                || order.offlinePayment() != null) {
+            return false;
+        }
+        var window =
+                Objects.requireNonNullElse(
+                        order.reservationWindow(), batch.settings.timesToPay().reservationWindow());
+        var from =
+                Collections.min(
+                        List.of(
+                                Objects.requireNonNullElse(order.toldAt(), batch.now),
+                                order.placedAt().plus(MAIL_DELAY_MAX)));
+        var end = QuietHours.deadline(from, window, batch.settings.law().zone());
+        var later = QuietHours.isLong(window) ? batch.closedDays().postpone(end, from) : end;
+        boolean moves =
+                later.isAfter(batch.now)
+                        && later.isAfter(Objects.requireNonNull(order.paymentDueAt()));
+        if (moves) {
+            new ExtensionRules(order, batch).grantAtLeast(later);
+        }
+        return moves;
+    }
+
+    /// Extends the deadline by closed days not yet accounted for. A payment window under an hour is
+    /// unchanged, because the customer is online.
+    ///
+    /// @return whether the deadline moves; that of a payment does so when product-service has
+    ///   replied
+    public boolean skipClosedDays() {
+        boolean isReady = order.status() == OrderStatus.READY;
+        if (!isReady && order.status() != OrderStatus.NOTPAYED) {
+            return false;
+        }
+        var closed = batch.closedDays();
+        var since = Objects.requireNonNull(order.deadlineCountsFrom());
+        if (!closed.lastEnd().isAfter(since)) {
+            return false;
+        }
+        countFrom(closed.lastEnd());
+        var deadline = deadline();
+        var later = closed.postpone(deadline, since);
+        boolean moves =
+                later.isAfter(deadline)
+                        && (isReady
+                                || QuietHours.isLong(Duration.between(order.placedAt(), deadline)));
+        if (moves) {
+            moveTo(later);
+        }
+        return moves;
+    }
+
+    /// Sets the later deadline that staff have chosen. Other customers who wait for the wine do not
+    /// prevent it.
+    ///
+    /// @return [Outcome.Unanswered] if a request is sent to product-service
+    public Outcome extendTo(Instant later) {
+        boolean isReady = order.status() == OrderStatus.READY;
+        if (!isReady && (order.status() != OrderStatus.NOTPAYED || order.isOverdue(batch.now))) {
+            return new Outcome.WrongStatus(order);
+        }
+        var told = isReady ? deadline() : order.paymentDueAt();
+        if (later.equals(told)) {
+            return new Outcome.Extended(order);
+        }
+        var latest = batch.now.plus(AHEAD_MAX);
+        if (later.isBefore(deadline()) || later.isAfter(latest)) {
+            return new Outcome.OutOfRange(deadline(), latest);
+        }
+        moveTo(later);
+        return isReady || order.offline().isReopened()
+                ? new Outcome.Extended(order)
+                : new Outcome.Unanswered(order);
+    }
+
+    /// Starts the pick-up window and returns its deadline.
+    Instant startTimeToCollect() {
+        return startUntil(batch.now.plus(batch.settings.fulfilment().collectWithin()));
+    }
+
+    /// Starts a window with this nominal end, and returns its deadline adjusted for closed days.
+    Instant startUntil(Instant end) {
+        var closed = batch.closedDays();
+        countFrom(Collections.max(List.of(batch.now, closed.lastEnd())));
+        return closed.postpone(end, batch.now);
+    }
+
+    /// Returns whether pick-up is temporarily blocked. The pick-up window does not expire
+    /// meanwhile.
+    boolean isSuspended() {
+        return order.hold() == FulfilmentHold.DISPUTE
+                || order.hold() == FulfilmentHold.REVIEW
+                || order.hold() == FulfilmentHold.SHORT
+                || order.hold() == FulfilmentHold.IN_DOUBT;
+    }
+
+    /// Applies a change that may start or end a hold. If pick-up becomes possible again, the
+    /// pick-up window restarts.
+    void changeHold(Runnable change) {
+        boolean wasSuspended = isSuspended();
+        change.run();
+        if (order.status() != OrderStatus.READY || !wasSuspended || isSuspended()) {
+            return;
+        }
+        if (order.hold() == null) {
+            moveTo(Collections.max(List.of(deadline(), startTimeToCollect())));
+        } else {
+            order.setDueAt(deadline());
+        }
+    }
+
+    private void countFrom(Instant time) {
+        order.revision().edit(Change.INTERNAL).deadlineCountsFrom = time;
+    }
+
+    private Instant deadline() {
+        return order.status() == OrderStatus.READY
+                ? pickup().collectBy()
+                : new ExtensionRules(order, batch).latestDeadline();
+    }
+
+    private void moveTo(Instant later) {
+        if (order.status() != OrderStatus.READY) {
+            new ExtensionRules(order, batch).grant(later);
+            return;
+        }
+        order.handover().makeReady(pickup().until(later));
+        // A store that was removed from the settings has no name or hours to tell.
+        batch.settings
+                .fulfilment()
+                .store(pickup().storeId())
+                .ifPresent(store -> batch.publish(OrderEvents.ready(order, store, true)));
+    }
+
+    private Pickup pickup() {
+        return Objects.requireNonNull(order.handover().pickup());
+    }
+}

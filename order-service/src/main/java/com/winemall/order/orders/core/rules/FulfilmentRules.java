@@ -1,0 +1,238 @@
+package com.winemall.order.orders.core.rules;
+
+import com.winemall.contracts.Bottles;
+import com.winemall.contracts.DeliveryRate;
+import com.winemall.order.orders.core.billing.BoxMember;
+import com.winemall.order.orders.core.fulfilment.Fulfilment;
+import com.winemall.order.orders.core.fulfilment.FulfilmentHold;
+import com.winemall.order.orders.core.order.FulfilmentSettings;
+import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.core.order.OrderStatus;
+import com.winemall.order.orders.core.pricing.Bill;
+import java.time.Duration;
+import java.util.stream.Stream;
+
+/// Sets an order's delivery method and destination. [ShippingRules] and [PickupRules] then fulfil
+/// it, unless [HoldRules] blocks it. All of them report rejections as an [Outcome].
+///
+/// Not thread-safe. Use it only in the transaction that holds the order lock.
+public record FulfilmentRules(Order order, OrderBatch batch) {
+
+    /// Sets pick-up or delivery after the order was placed. Orders of sales, and orders that waited
+    /// on a waitlist, begin without a checkout. The choice is refused while a payment is under way,
+    /// because it may change the amount.
+    public Outcome choose(Fulfilment wanted) {
+        // A free order skips the payment, which would have required the address first.
+        if (order.status() == OrderStatus.PREPARING && settings().lacksAddress(order)) {
+            if (isDearer(wanted)) {
+                return new Outcome.ZoneIsFixed();
+            }
+            var vat = new VatRules(order, batch).rebookTo(wanted);
+            order.handover().choose(wanted, vat, order.bill().deliveryCost());
+            return new Outcome.Done(order);
+        }
+        if (order.status() != OrderStatus.NOTPAYED) {
+            return new Outcome.WrongStatus(order);
+        }
+        if (order.offline().paysAtPickup() && wanted.type() == Fulfilment.Type.DELIVERY) {
+            return new Outcome.NotForDelivery(order);
+        }
+        if (isTooCheapWith(wanted)) {
+            return new Outcome.TooCheap();
+        }
+        boolean changesStore =
+                order.offline().paysAtPickup()
+                        && order.handover().code() != null
+                        && !wanted.equals(order.fulfilment());
+        long deliveryCost = deliveryCostWith(wanted);
+        order.setDeliveryRate(settings().rateFor(order, wanted));
+        var vat = new VatRules(order, batch).rebookTo(wanted);
+        order.handover().choose(wanted, vat, deliveryCost);
+        order.billing()
+                .setBasis(order.billing().basis().withSent(settings().chargesDelivery(wanted)));
+        if (changesStore) {
+            new OfflinePaymentRules(order, batch).storeChanged();
+        }
+        return new Outcome.Done(order);
+    }
+
+    boolean isTooCheapWith(Fulfilment wanted) {
+        return totalWith(wanted) < batch.settings.payments().chargeMin();
+    }
+
+    long totalWith(Fulfilment wanted) {
+        return order.bill().wines() + deliveryCostWith(wanted);
+    }
+
+    private long deliveryCostWith(Fulfilment wanted) {
+        return settings().chargesDelivery(wanted)
+                ? deliveryCostAlone(order, settings().rateFor(order, wanted))
+                : 0;
+    }
+
+    /// Returns what an unpaid order pays for delivery at this rate if it shares no box.
+    public static long deliveryCostAlone(Order order, DeliveryRate rate) {
+        return BoxMember.of(order).kept().deliveryAt(rate);
+    }
+
+    /// Changes the address and the note, which is possible until the order is packed. The amount
+    /// does not change. Staff can also give an address to a paid order whose customer has chosen
+    /// neither pick-up nor delivery.
+    public Outcome changeAddress(Fulfilment wanted, boolean byStaff) {
+        var status = order.status();
+        boolean isPaid = status == OrderStatus.PREPARING;
+        if (!isPaid && status != OrderStatus.NOTPAYED && status != OrderStatus.BACKORDERED) {
+            return new Outcome.WrongStatus(order);
+        }
+        if (!settings().canReachCustomerBy(order, Fulfilment.Type.DELIVERY)) {
+            return new Outcome.NotForDelivery(order);
+        }
+        if (order.fulfilment() == null
+                && !(isPaid && (byStaff || settings().lacksAddress(order)))) {
+            return new Outcome.NoAddress();
+        }
+        if (wanted.equals(order.fulfilment())) {
+            return new Outcome.Done(order);
+        }
+        if (order.handover().packedAt() != null) {
+            return new Outcome.Packed();
+        }
+        if (!byStaff && changesTaxOfPaidOrder(wanted)) {
+            return new Outcome.CountryIsFixed();
+        }
+        if (!settings().reaches(wanted) && !staysInPlaceGivenUp(wanted)) {
+            return new Outcome.CountryNotServed();
+        }
+        if (!keepsItsPrice(wanted, byStaff)) {
+            return new Outcome.ZoneIsFixed();
+        }
+        var vat = new VatRules(order, batch).rebookTo(wanted);
+        order.handover().changeAddress(wanted, vat);
+        if (isPaid) {
+            batch.publish(OrderEvents.addressChanged(order, byStaff, batch.settings));
+        }
+        return new Outcome.Done(order);
+    }
+
+    /// An address can be corrected within its country, even if the shop has stopped sending there.
+    private boolean staysInPlaceGivenUp(Fulfilment wanted) {
+        return order.handover().goesToCountryOf(wanted)
+                && settings().rateTo(order.fulfilment()).isEmpty();
+    }
+
+    /// Returns whether the order can go to this address at the price that it has. An unpaid order
+    /// changes its zone through [#choose], which prices it again. If staff move a paid box to a
+    /// dearer zone, the shop bears the difference.
+    private boolean keepsItsPrice(Fulfilment wanted, boolean byStaff) {
+        if (settings().rateTo(wanted).equals(settings().rateTo(order.fulfilment()))) {
+            return true;
+        }
+        boolean isBoxPaid =
+                order.status() == OrderStatus.PREPARING || order.handover().isAddedToBox();
+        return isBoxPaid
+                ? byStaff || !isDearer(wanted)
+                : settings().rateFor(order, wanted).equals(order.conditions().delivery());
+    }
+
+    /// Returns whether the order's box would cost more there. The list prices count, too, because
+    /// the customer can still cancel the bottles that make delivery free.
+    private boolean isDearer(Fulfilment wanted) {
+        var box = Stream.concat(Stream.of(order), batch.othersInBoxOf(order).stream()).toList();
+        var first =
+                box.stream().filter(it -> !it.handover().isAddedToBox()).findFirst().orElse(order);
+        var bills = box.stream().filter(it -> !it.status().isEnded()).map(Order::bill).toList();
+        var bottles = Bottles.sum(bills, Bill::bottles);
+        long subtotal = bills.stream().mapToLong(Bill::subtotal).sum();
+        var here = first.conditions().delivery();
+        var there = settings().rateFor(first, wanted);
+        return there.costOf(bottles, subtotal) > here.costOf(bottles, subtotal)
+                || there.listPriceOf(bottles) > here.listPriceOf(bottles);
+    }
+
+    /// Another country means other taxes, laws and costs than those of the order that was paid.
+    /// Another VAT within a country also costs two bookings and two documents, which stay for ever.
+    boolean changesTaxOfPaidOrder(Fulfilment wanted) {
+        boolean isPaid =
+                order.status() == OrderStatus.PAYING || order.status() == OrderStatus.PREPARING;
+        return isPaid
+                && order.fulfilment() != null
+                && (!order.handover().goesToCountryOf(wanted)
+                        || new VatRules(order, batch).changesAt(wanted));
+    }
+
+    private FulfilmentSettings settings() {
+        return batch.settings.fulfilment();
+    }
+
+    public sealed interface Outcome {
+
+        record Done(Order order) implements Outcome {}
+
+        record WrongStatus(Order order) implements Outcome {}
+
+        record OnHold(FulfilmentHold hold) implements Outcome {}
+
+        /// A database has lost data, and no audit has found out yet which orders that concerns.
+        record ShippingStopped() implements Outcome {}
+
+        /// Without the delivery cost, the total would be less than the provider can charge.
+        record TooCheap() implements Outcome {}
+
+        /// The customer has chosen delivery, or the shop does not offer pick-up.
+        record NotForPickup(Order order) implements Outcome {}
+
+        /// The customer has chosen pick-up, or the shop does not offer delivery.
+        record NotForDelivery(Order order) implements Outcome {}
+
+        /// The order has no address, because its customer has not chosen delivery.
+        record NoAddress() implements Outcome {}
+
+        record Packed() implements Outcome {}
+
+        /// Only staff change the country or the VAT of a paid order.
+        record CountryIsFixed() implements Outcome {}
+
+        /// The address is in a zone for which the order was not priced.
+        record ZoneIsFixed() implements Outcome {}
+
+        /// The address is in none of the zones.
+        record CountryNotServed() implements Outcome {}
+
+        record DeliveryNotOffered() implements Outcome {}
+
+        /// The other order cannot take this one into its box.
+        record BoxClosed() implements Outcome {}
+
+        /// The order shares its box, and not all orders in it are marked as packed.
+        record BoxNotPacked() implements Outcome {}
+
+        /// The address was changed after the payment, and the order has not been packed since.
+        record AddressNotChecked() implements Outcome {}
+
+        /// Units were cancelled or refunded after the payment, and the order has not been packed
+        /// since.
+        record ContentsNotChecked() implements Outcome {}
+
+        record Refunded() implements Outcome {}
+
+        /// The order replaces bottles that were refunded since, or whose payment is disputed or
+        /// lost.
+        record ReplacementNotPaidFor() implements Outcome {}
+
+        /// The customer has never chosen to pay at pick-up or by transfer.
+        record NoOfflinePayment() implements Outcome {}
+
+        /// @param expected the outstanding amount, or the maximum refundable amount, in minor units
+        record AmountDiffers(Order order, long expected) implements Outcome {}
+
+        record TooManyEntries() implements Outcome {}
+
+        record UnknownEntry() implements Outcome {}
+
+        record UnknownStore() implements Outcome {}
+
+        record WrongCode() implements Outcome {}
+
+        record TooManyWrongCodes(Duration remaining) implements Outcome {}
+    }
+}

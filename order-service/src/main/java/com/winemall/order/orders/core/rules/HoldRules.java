@@ -1,0 +1,79 @@
+package com.winemall.order.orders.core.rules;
+
+import com.winemall.order.orders.core.fulfilment.FulfilmentHold;
+import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.core.order.OrderRevision.Change;
+import com.winemall.order.orders.core.rules.FulfilmentRules.Outcome;
+import org.jspecify.annotations.Nullable;
+
+/// Places and releases each [FulfilmentHold], and decides whether an order may be fulfilled.
+///
+/// Not thread-safe. Use it only in the transaction that holds the order lock.
+public record HoldRules(Order order, OrderBatch batch) {
+
+    /// Puts an order on hold for review that is paid and in the shop, or awaits an offline payment.
+    /// If the order is already on hold for another reason, that reason takes precedence.
+    public Outcome holdForReview() {
+        if (order.storedHold() == null
+                && (order.status().isInShop() || order.offline().isAwaited())) {
+            set(FulfilmentHold.REVIEW);
+        }
+        return new Outcome.Done(order);
+    }
+
+    /// Ends the hold that [#holdForReview] has set. A hold for any other reason stays.
+    public Outcome endReview() {
+        if (order.hold() == FulfilmentHold.REVIEW) {
+            set(null);
+        }
+        return new Outcome.Done(order);
+    }
+
+    /// Starts or ends the hold [FulfilmentHold#SHORT].
+    public void setShort(boolean isShort) {
+        if (order.isShort() != isShort) {
+            change(() -> {
+                order.revision().edit().isShort = isShort;
+                order.wakeIfDecided();
+            });
+        }
+    }
+
+    /// Starts or ends the hold [FulfilmentHold#IN_DOUBT].
+    public void setInDoubt(boolean inDoubt) {
+        if (order.isInDoubt() != inDoubt) {
+            change(() -> order.revision().edit(Change.BY_AUDIT).inDoubt = inDoubt);
+        }
+    }
+
+    /// Sets or clears the stored hold. An order that was paid with a test payment always keeps that
+    /// hold.
+    ///
+    /// @param why the hold; null to clear it
+    void set(@Nullable FulfilmentHold why) {
+        var next = order.storedHold() == FulfilmentHold.TEST_PAYMENT ? order.storedHold() : why;
+        change(() -> order.revision().edit().hold = next);
+    }
+
+    private void change(Runnable ofHold) {
+        new DeadlineRules(order, batch).changeHold(ofHold);
+    }
+
+    /// Returns why the bottles of a paid order must stay in the shop, or null if they can leave.
+    @Nullable Outcome whyNotGivenOut() {
+        return order.hold() == null ? obstacleBesidesHold() : new Outcome.OnHold(order.hold());
+    }
+
+    @Nullable Outcome obstacleBesidesHold() {
+        if (batch.isShippingStopped()) {
+            return new Outcome.ShippingStopped();
+        }
+        if (new ReplacementRules(order, batch).isNoLongerPaidFor()) {
+            return new Outcome.ReplacementNotPaidFor();
+        }
+        // The box may have been filled before units were cancelled or refunded.
+        return order.handover().contentsChangedAt() == null
+                ? null
+                : new Outcome.ContentsNotChecked();
+    }
+}

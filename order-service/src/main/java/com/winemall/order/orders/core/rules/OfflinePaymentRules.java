@@ -1,0 +1,314 @@
+package com.winemall.order.orders.core.rules;
+
+import com.winemall.contracts.PaymentMethod;
+import com.winemall.contracts.QuietHours;
+import com.winemall.contracts.order.OrderEvent.MoneyRecorded;
+import com.winemall.contracts.order.OrderEvent.PaymentMethodChosen;
+import com.winemall.order.orders.core.fulfilment.Fulfilment;
+import com.winemall.order.orders.core.fulfilment.Pickup;
+import com.winemall.order.orders.core.order.MoneyEntry;
+import com.winemall.order.orders.core.order.OfflinePayment;
+import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.core.order.OrderStatus;
+import com.winemall.order.orders.core.payments.PayOrder;
+import com.winemall.order.orders.core.payments.PayOrder.Outcome.Refusal;
+import com.winemall.order.orders.core.pricing.LineItem;
+import com.winemall.order.orders.core.rules.FulfilmentRules.Outcome;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/// The rules for offline payments, at pick-up or by bank transfer (ADR 87). The order stays
+/// NOTPAYED, with an extended deadline, until recorded payments cover it, and then follows the
+/// normal payment flow. `OfflinePaymentState` derives any underpayment or overpayment.
+///
+/// Not thread-safe. Use it only in the transaction that holds the order lock.
+public record OfflinePaymentRules(Order order, OrderBatch batch) {
+
+    /// Each change of method or store sends an email.
+    static final int CHOICES_MAX = 5;
+
+    /// The entries are stored in the order's row.
+    static final int ENTRIES_MAX = 50;
+
+    /// Completes the checkout, and asks product-service to hold the stock for longer. Only the
+    /// first choice moves the deadline.
+    ///
+    /// @return why the method cannot be chosen, in which case the order has not changed
+    public Optional<Refusal> choose(Choice choice) {
+        var payment = new PaymentRules(order, batch);
+        var refusal = payment.checkoutRefusal(choice.wanted()).or(() -> whyNot(choice));
+        if (refusal.isPresent()) {
+            return refusal;
+        }
+        var before = order.offlinePayment();
+        boolean isNew = before == null || before.method() != choice.method();
+        if (isNew) {
+            order.offline()
+                    .setOfflinePayment(
+                            before == null
+                                    ? new OfflinePayment(
+                                            choice.method(),
+                                            1,
+                                            startTimeToPay(choice.within()),
+                                            null,
+                                            0,
+                                            List.of())
+                                    : before.changedTo(choice.method()));
+        }
+        payment.completeCheckout(choice.wanted(), choice.termsVersion(), choice.confirmedAge());
+        if (isNew) {
+            order.offline()
+                    .setOfflinePayment(
+                            account()
+                                    .withCounter(
+                                            order.offline().paysAtPickup()
+                                                    ? new Pickup(
+                                                            Objects.requireNonNull(
+                                                                    order.handover().storeId()),
+                                                            choice.code(),
+                                                            account().keptUntil())
+                                                    : null));
+        }
+        if (order.offline().awaitsLongerHold()) {
+            new ExtensionRules(order, batch).grantAtLeast(account().keptUntil());
+        } else if (isNew) {
+            announce();
+        }
+        return Optional.empty();
+    }
+
+    private Optional<Refusal> whyNot(Choice choice) {
+        var wanted = choice.wanted();
+        var fulfilment = wanted == null ? order.fulfilment() : wanted;
+        if (choice.method() == PaymentMethod.AT_PICKUP
+                && (fulfilment == null || fulfilment.type() != Fulfilment.Type.PICKUP)) {
+            return Optional.of(new PayOrder.Outcome.PickupNeeded(order));
+        }
+        var before = order.offlinePayment();
+        if (before != null
+                && before.method() != choice.method()
+                && before.choices() >= CHOICES_MAX) {
+            return Optional.of(new PayOrder.Outcome.MethodIsFixed(order));
+        }
+        long total =
+                wanted == null
+                        ? order.total()
+                        : new FulfilmentRules(order, batch).totalWith(wanted);
+        return choice.shownTotal() != null && total > choice.shownTotal()
+                ? Optional.of(new PayOrder.Outcome.TotalRose(order))
+                : Optional.empty();
+    }
+
+    /// Starts the payment window and returns its deadline.
+    Instant startTimeToPay(Duration within) {
+        var deadlines = new DeadlineRules(order, batch);
+        // The present deadline may be the later one, and must not lose its closed days.
+        deadlines.skipClosedDays();
+        return deadlines
+                .startUntil(QuietHours.deadline(batch.now, within, batch.settings.law().zone()))
+                .truncatedTo(ChronoUnit.SECONDS);
+    }
+
+    /// Called when an order that has a pick-up code moves to another store.
+    void storeChanged() {
+        if (!order.offline().awaitsLongerHold() && account().choices() < CHOICES_MAX) {
+            order.offline().setOfflinePayment(account().changedTo(PaymentMethod.AT_PICKUP));
+            announce();
+        }
+    }
+
+    /// Sends the payment instructions, once the stock is held until the deadline.
+    void announce() {
+        var store =
+                order.offline().paysAtPickup()
+                        ? batch.settings
+                                .fulfilment()
+                                .storeEvenIfRemoved(order.handover().storeId())
+                                .orElse(null)
+                        : null;
+        order.revision().touch();
+        batch.publish(
+                new PaymentMethodChosen(
+                        order.id(),
+                        order.version(),
+                        order.customerId(),
+                        account().method(),
+                        order.offline().amountToCover(),
+                        Objects.requireNonNull(order.paymentDueAt()),
+                        order.handover().code(),
+                        store == null ? null : store.name(),
+                        store == null ? null : store.address(),
+                        store == null ? null : store.hours(),
+                        batch.now,
+                        order.linesLeft().stream().map(LineItem::priced).toList()));
+    }
+
+    /// Records an entry in any order status, because the money has already moved. Idempotent by
+    /// entry ID.
+    ///
+    /// @param acceptDifference whether staff accept an amount that differs from the outstanding
+    ///   balance
+    public Outcome record(NewEntry entry, boolean acceptDifference) {
+        if (order.offlinePayment() == null) {
+            return new Outcome.NoOfflinePayment();
+        }
+        if (account().entry(entry.id()).isPresent()) {
+            return new Outcome.Done(order);
+        }
+        if (account().entries().size() >= ENTRIES_MAX) {
+            return new Outcome.TooManyEntries();
+        }
+        boolean isReceived = entry.kind() == MoneyEntry.Kind.RECEIVED;
+        if (isReceived && !acceptDifference && entry.amount() != order.offline().moneyMissing()) {
+            return new Outcome.AmountDiffers(order, order.offline().moneyMissing());
+        }
+        if (!isReceived && entry.amount() > order.offline().surplus()) {
+            return new Outcome.AmountDiffers(order, order.offline().surplus());
+        }
+        store(
+                entry.at(batch.now),
+                isReceived ? MoneyRecorded.Kind.RECEIVED : MoneyRecorded.Kind.GIVEN_BACK,
+                entry.by());
+        return new Outcome.Done(order);
+    }
+
+    /// Records the money of a customer at the counter, unless something would prevent the
+    /// hand-over. [PickupRules#collect] follows when the saga has committed the stock.
+    public Outcome payAtCounter(String code, NewEntry entry) {
+        if (order.offlinePayment() == null) {
+            return new Outcome.NoOfflinePayment();
+        }
+        if (account().entry(entry.id()).isPresent()) {
+            return new Outcome.Done(order);
+        }
+        var obstacle = new PickupRules(order, batch).checkAtCounter(code);
+        return obstacle == null ? record(entry, false) : obstacle;
+    }
+
+    /// Withdraws an entry that was a mistake. [CorrectionRules] takes back a payment that then
+    /// lacks money.
+    public Outcome withdraw(UUID id, String by) {
+        var entry = order.offlinePayment() == null ? null : account().entry(id).orElse(null);
+        if (entry == null) {
+            return new Outcome.UnknownEntry();
+        }
+        if (entry.withdrawnAt() == null) {
+            store(entry.withdrawn(by, batch.now), MoneyRecorded.Kind.WITHDRAWN, by);
+        }
+        return new Outcome.Done(order);
+    }
+
+    private void store(MoneyEntry entry, MoneyRecorded.Kind kind, String by) {
+        change(account().with(entry));
+        boolean isReopened = new CorrectionRules(order, batch).followMoney();
+        publishAndPay(kind, entry.amount(), by);
+        if (isReopened && order.status() == OrderStatus.NOTPAYED) {
+            announce();
+        }
+    }
+
+    /// Called when the saga accepts an order that carries a lapsed order's payment.
+    void reinstated() {
+        var by = Objects.requireNonNull(order.checkout().placedBy()).name();
+        publishAndPay(MoneyRecorded.Kind.RECEIVED, account().received(), by);
+        if (order.status() == OrderStatus.NOTPAYED && !order.offline().isCovered()) {
+            announce();
+        }
+    }
+
+    private void publishAndPay(MoneyRecorded.Kind kind, long amount, String by) {
+        boolean pays = startPaymentIfCovered();
+        order.revision().touch();
+        batch.publish(
+                new MoneyRecorded(
+                        order.id(),
+                        order.version(),
+                        order.customerId(),
+                        kind,
+                        amount,
+                        order.offline().moneyMissing(),
+                        order.offline().surplus(),
+                        by,
+                        batch.now));
+        if (pays) {
+            new PaymentRules(order, batch).confirmOffline();
+        }
+    }
+
+    /// Starts the payment of a NOTPAYED order if the recorded money now covers it. That can happen
+    /// without a new entry, for example when a line is cancelled.
+    ///
+    /// @return false if the order has missed its deadline
+    boolean handleDue() {
+        if (startPaymentIfCovered()) {
+            new PaymentRules(order, batch).confirmOffline();
+            return true;
+        }
+        if (order.isOverdue(batch.now)) {
+            return false;
+        }
+        var deadline = Objects.requireNonNull(order.paymentDueAt());
+        order.setDueAt(
+                order.offline().isCovered()
+                        ? Collections.min(List.of(deadline, batch.askAgainAt()))
+                        : deadline);
+        return true;
+    }
+
+    /// As with any payment, none begins after the deadline, or while another order of the box is
+    /// being paid.
+    private boolean startPaymentIfCovered() {
+        if (!order.offline().isCovered()
+                || order.isOverdue(batch.now)
+                || new BoxRules(order, batch).awaitsOtherPayment()) {
+            return false;
+        }
+        new PaymentRules(order, batch).startOffline(account().method());
+        order.offline().setOfflinePayment(account().withUsed(order.total()));
+        return true;
+    }
+
+    /// Lowers what the customer owes by a refund that is not paid out.
+    void credit(long amount) {
+        change(account().withUsed(account().used() - amount));
+    }
+
+    private void change(OfflinePayment next) {
+        new DeadlineRules(order, batch).changeHold(() -> order.offline().setOfflinePayment(next));
+    }
+
+    private OfflinePayment account() {
+        return Objects.requireNonNull(order.offlinePayment());
+    }
+
+    /// @param within the merchant's time to pay with this method
+    /// @param code the pick-up code that the customer shows at the counter
+    /// @param wanted the chosen pick-up or delivery; null keeps the current one
+    /// @param shownTotal the most that the customer agrees to, in minor units; null accepts any
+    ///   total
+    public record Choice(
+            PaymentMethod method,
+            Duration within,
+            String code,
+            @Nullable Fulfilment wanted,
+            @Nullable String termsVersion,
+            @Nullable Integer confirmedAge,
+            @Nullable Long shownTotal) {}
+
+    /// @param id the client-generated entry ID, which makes retries idempotent
+    /// @param by the name of the member of staff
+    public record NewEntry(
+            UUID id, MoneyEntry.Kind kind, MoneyEntry.Means means, long amount, String by) {
+
+        MoneyEntry at(Instant now) {
+            return new MoneyEntry(id, kind, means, amount, by, now, null, null);
+        }
+    }
+}

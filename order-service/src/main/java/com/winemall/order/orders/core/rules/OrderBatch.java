@@ -1,0 +1,326 @@
+package com.winemall.order.orders.core.rules;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.order.OrderEvent;
+import com.winemall.contracts.product.ProductCommand.ExtendHold;
+import com.winemall.order.orders.core.billing.Adjustment;
+import com.winemall.order.orders.core.billing.DestinationChange;
+import com.winemall.order.orders.core.fulfilment.ClosedDays;
+import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.core.payments.Payment;
+import com.winemall.order.orders.core.payments.PaymentExtension;
+import com.winemall.order.orders.core.payments.SecondPayment;
+import com.winemall.order.orders.core.payments.WithdrawnPayment;
+import com.winemall.order.orders.core.refunds.OrderDispute;
+import com.winemall.order.orders.core.refunds.Refund;
+import com.winemall.order.orders.core.refunds.ReturnedMoney;
+import com.winemall.order.orders.core.refunds.Withdrawal;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// The unit of work of one transaction. Its orders are locked together, changed in memory, and
+/// stored atomically with their outgoing messages (transactional outbox). Payment provider requests
+/// follow the commit.
+///
+/// Not thread-safe.
+public final class OrderBatch {
+
+    final Instant now;
+    final OrderSettings settings;
+    final Supplier<UUID> ids;
+    final BatchRows<Payment> payments;
+    final BatchRows<PaymentExtension> extensions;
+    final BatchRows<Adjustment> adjustments;
+    final BatchRows<Refund> refunds;
+    final BatchRows<OrderDispute> disputes;
+    final BatchRows<Withdrawal> withdrawals;
+
+    // These two sources return unlocked orders, which are read-only.
+    final Source<Order> replacements;
+    final Source<Order> otherOrders;
+
+    private final List<OrderEvent> events = new ArrayList<>();
+    final List<ExtendHold> commands = new ArrayList<>();
+    final Map<OrderId, Payment> paymentCalls = new LinkedHashMap<>();
+    final List<Refund> refundCalls = new ArrayList<>();
+    final List<Order> paid = new ArrayList<>();
+    final List<Order> undone = new ArrayList<>();
+    final List<WithdrawnPayment> withdrawnPayments = new ArrayList<>();
+    final List<DestinationChange> destinationChanges = new ArrayList<>();
+    final Map<OrderId, SecondPayment> secondPayments = new LinkedHashMap<>();
+    private final List<ReturnedMoney> returnedMoney = new ArrayList<>();
+    private final List<Order> partlyReturned = new ArrayList<>();
+    private final Supplier<ClosedDays> closedDays;
+    private final Map<OrderId, Order> orders = new LinkedHashMap<>();
+    private final Map<OrderId, PaymentRequest> requestsBefore = new HashMap<>();
+
+    /// The orders whose change already reaches integrations through an order event or a saga
+    /// outcome.
+    final Set<OrderId> reported = new HashSet<>();
+
+    private final Source<Order> boxes;
+    private final List<Order> placed = new ArrayList<>();
+    private final BooleanSupplier shippingStop;
+    private @Nullable Boolean isShippingStopped;
+
+    /// @param now the time of all changes, read after the orders were locked
+    /// @param ids the ID generator for new adjustments, withdrawals and replacements
+    /// @param locked the orders that the caller has locked
+    public OrderBatch(
+            Instant now,
+            OrderSettings settings,
+            Supplier<UUID> ids,
+            Collection<Order> locked,
+            Sources sources) {
+        this.now = now;
+        this.settings = settings;
+        this.ids = ids;
+        this.boxes = sources.boxes;
+        locked.forEach(this::add);
+        var all = orders.keySet();
+        payments = new BatchRows<>(all, sources.payments, Payment::orderId, Payment::orderId);
+        extensions =
+                new BatchRows<>(
+                        all,
+                        sources.extensions,
+                        PaymentExtension::orderId,
+                        PaymentExtension::orderId);
+        adjustments =
+                new BatchRows<>(all, sources.adjustments, Adjustment::orderId, Adjustment::id);
+        refunds = new BatchRows<>(all, sources.refunds, Refund::orderId, Refund::id);
+        disputes = new BatchRows<>(all, sources.disputes, OrderDispute::orderId, OrderDispute::key);
+        withdrawals =
+                new BatchRows<>(all, sources.withdrawals, Withdrawal::orderId, Withdrawal::id);
+        replacements = sources.replacements;
+        otherOrders = sources.orders;
+        closedDays = sources.closedDays;
+        shippingStop = sources.shippingStop;
+    }
+
+    /// The order gets today's conditions, unless it reinstates one that had others.
+    public void place(Order order) {
+        if (order.offline().reinstates() == null) {
+            order.agree(settings.conditions(order.fulfilment()));
+        }
+        add(order);
+        placed.add(order);
+        publish(OrderEvents.placed(order, settings));
+    }
+
+    /// An order that the batch already has keeps its changes.
+    private void add(Order order) {
+        order.revision().begin(now);
+        if (orders.putIfAbsent(order.id(), order) == null) {
+            var request = PaymentRequest.of(order);
+            if (request != null) {
+                requestsBefore.put(order.id(), request);
+            }
+        }
+    }
+
+    void publish(OrderEvent event) {
+        get(event.orderId()).order().revision().published();
+        events.add(event);
+        // The other events have a webhook, or begin a step whose result has one.
+        if (!(event instanceof OrderEvent.PaymentPageOpened)) {
+            reported.add(event.orderId());
+        }
+    }
+
+    /// Publishes the events derived from the batch's net changes. Call it once, after the last
+    /// rule.
+    public void finish() {
+        for (var order : changedOrders()) {
+            new PaymentRequestRules(order, this).reviseIfChanged(requestsBefore.get(order.id()));
+        }
+    }
+
+    public Optional<LockedOrder> find(OrderId id) {
+        return Optional.ofNullable(orders.get(id)).map(order -> new LockedOrder(order, this));
+    }
+
+    /// @throws IllegalStateException if there is no such order
+    public LockedOrder get(OrderId id) {
+        return find(id).orElseThrow(() -> new IllegalStateException("no order " + id));
+    }
+
+    /// Returns the other orders in this order's box. They are locked now, and are part of the batch
+    /// from now on.
+    List<Order> othersInBoxOf(Order order) {
+        var box = order.handover().boxId();
+        if (box == null) {
+            return List.of();
+        }
+        boxes.of(Set.of(box)).forEach(this::add);
+        return orders.values().stream()
+                .filter(it -> box.equals(it.handover().boxId()) && !it.id().equals(order.id()))
+                .toList();
+    }
+
+    public List<LockedOrder> all() {
+        return orders.values().stream().map(order -> new LockedOrder(order, this)).toList();
+    }
+
+    /// Returns the retry time for an event published now, should the saga not reply.
+    Instant askAgainAt() {
+        return now.plus(settings.times().outcomeTimeout());
+    }
+
+    ClosedDays closedDays() {
+        return closedDays.get();
+    }
+
+    /// Memoised, so that all orders in a box or a file see the same value.
+    boolean isShippingStopped() {
+        if (isShippingStopped == null) {
+            isShippingStopped = shippingStop.getAsBoolean();
+        }
+        return isShippingStopped;
+    }
+
+    public List<Order> placedOrders() {
+        return placed;
+    }
+
+    public List<Order> changedOrders() {
+        return orders.values().stream().filter(it -> it.revision().isChanged()).toList();
+    }
+
+    /// Returns the changed orders about which waiting requests and open pages must be notified.
+    public List<Order> visiblyChangedOrders() {
+        return orders.values().stream().filter(it -> it.revision().isAnnounced()).toList();
+    }
+
+    public List<Payment> changedPayments() {
+        return payments.changed();
+    }
+
+    public List<PaymentExtension> changedExtensions() {
+        return extensions.changed();
+    }
+
+    public List<Adjustment> changedAdjustments() {
+        return adjustments.changed();
+    }
+
+    public List<Refund> changedRefunds() {
+        return refunds.changed();
+    }
+
+    public List<OrderDispute> changedDisputes() {
+        return disputes.changed();
+    }
+
+    public List<Withdrawal> changedWithdrawals() {
+        return withdrawals.changed();
+    }
+
+    void book(Order order, ReturnedMoney.Kind kind, long amount) {
+        returnedMoney.add(new ReturnedMoney(now, order.id(), kind, amount));
+    }
+
+    /// Returns the entries that the caller adds to the ledger.
+    public List<ReturnedMoney> returnedMoney() {
+        return returnedMoney;
+    }
+
+    public List<WithdrawnPayment> withdrawnPayments() {
+        return withdrawnPayments;
+    }
+
+    public List<DestinationChange> destinationChanges() {
+        return destinationChanges;
+    }
+
+    public List<SecondPayment> secondPayments() {
+        return List.copyOf(secondPayments.values());
+    }
+
+    /// Returns the events that the caller adds to the outbox.
+    public List<OrderEvent> events() {
+        return events;
+    }
+
+    /// Returns an event for each visibly changed order that would get no webhook otherwise. The
+    /// caller adds them to the outbox, too.
+    public List<OrderEvent> updates() {
+        return visiblyChangedOrders().stream()
+                .filter(it -> !reported.contains(it.id()))
+                .<OrderEvent>map(it -> new OrderEvent.OrderUpdated(it.id(), it.version(), now))
+                .toList();
+    }
+
+    /// Returns the commands that the caller adds to the outbox.
+    public List<ExtendHold> commands() {
+        return commands;
+    }
+
+    /// Returns the payments for which `PaymentSteps.next` has to be called after the commit. They
+    /// are already leased for that call.
+    public Collection<Payment> paymentCalls() {
+        return paymentCalls.values();
+    }
+
+    /// Returns the refunds for which `RefundSteps.next` has to be called after the commit. They are
+    /// already leased for that call.
+    public List<Refund> refundCalls() {
+        return refundCalls;
+    }
+
+    /// Orders whose money was captured.
+    public List<Order> paid() {
+        return paid;
+    }
+
+    /// Orders whose stock and coupon the saga has released.
+    public List<Order> undone() {
+        return undone;
+    }
+
+    /// Records that all units this order does not keep have been restocked.
+    void partIsBack(Order order) {
+        order.billing().countUnitsKept();
+        partlyReturned.add(order);
+    }
+
+    /// Returns the orders whose kept units were recounted.
+    public List<Order> partlyReturned() {
+        return partlyReturned;
+    }
+
+    /// Reads the rows that belong to locked orders.
+    @FunctionalInterface
+    public interface Source<T> {
+
+        Collection<T> of(Set<OrderId> orders);
+    }
+
+    /// @param boxes the source that locks the orders in the boxes that the given orders started
+    /// @param replacements the orders that replace bottles of the given ones
+    /// @param orders the given orders themselves, without a lock
+    /// @param shippingStop whether a data loss still waits for its audit
+    public record Sources(
+            Source<Payment> payments,
+            Source<PaymentExtension> extensions,
+            Source<Adjustment> adjustments,
+            Source<Refund> refunds,
+            Source<OrderDispute> disputes,
+            Source<Withdrawal> withdrawals,
+            Source<Order> boxes,
+            Source<Order> replacements,
+            Source<Order> orders,
+            Supplier<ClosedDays> closedDays,
+            BooleanSupplier shippingStop) {}
+}

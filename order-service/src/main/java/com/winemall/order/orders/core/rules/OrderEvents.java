@@ -1,0 +1,283 @@
+package com.winemall.order.orders.core.rules;
+
+import com.winemall.contracts.OrderLine;
+import com.winemall.contracts.PricedLine;
+import com.winemall.contracts.ReducedLine;
+import com.winemall.contracts.order.OrderEvent;
+import com.winemall.contracts.order.OrderEvent.OrderCancelRequested;
+import com.winemall.contracts.order.OrderEvent.OrderPaid;
+import com.winemall.contracts.order.OrderEvent.OrderPlaced;
+import com.winemall.contracts.order.OrderEvent.OrderReady;
+import com.winemall.contracts.order.OrderEvent.OrderReduced;
+import com.winemall.contracts.order.OrderEvent.OrderRefunded;
+import com.winemall.contracts.order.OrderEvent.OrderShipped;
+import com.winemall.contracts.order.OrderEvent.PaymentAuthorized;
+import com.winemall.contracts.order.OrderEvent.PaymentTimedOut;
+import com.winemall.contracts.order.Purchase;
+import com.winemall.order.orders.core.billing.Adjustment;
+import com.winemall.order.orders.core.fulfilment.Fulfilment;
+import com.winemall.order.orders.core.fulfilment.Shipment;
+import com.winemall.order.orders.core.fulfilment.Store;
+import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.core.order.OrderOrigin;
+import com.winemall.order.orders.core.order.OrderStatus;
+import com.winemall.order.orders.core.pricing.LineItem;
+import com.winemall.order.orders.core.provider.PaymentProvider.Dispute;
+import com.winemall.order.orders.core.refunds.Refund;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// Derives order events from the order's state, so a resent event equals the original. Stateless.
+final class OrderEvents {
+
+    private OrderEvents() {}
+
+    static OrderEvent.OrderPlaced placed(Order order, OrderSettings settings) {
+        var times = settings.timesToPay();
+        var reservationWindow =
+                Objects.requireNonNullElse(order.reservationWindow(), times.reservationWindow());
+        var rate = order.conditions().delivery();
+        boolean isFree = order.replaces() != null;
+        boolean isCharged =
+                !isFree
+                        && settings.fulfilment().chargesDelivery(order.fulfilment())
+                        && rate.prices().getLast().cost() > 0;
+        return new OrderPlaced(
+                order.id(),
+                1,
+                order.customerId(),
+                order.lines().stream().map(line -> line(order, line, isFree)).toList(),
+                order.checkout().couponCode(),
+                order.whenOutOfStock(),
+                order.saleId(),
+                order.origin().isUnattended() ? reservationWindow : times.paymentWindow(),
+                reservationWindow,
+                order.waitUntil(),
+                order.placedAt(),
+                isCharged ? rate : null,
+                settings.law().zone().getId(),
+                order.origin() == OrderOrigin.BALLOT ? Boolean.TRUE : null);
+    }
+
+    private static OrderLine line(Order order, LineItem line, boolean isFree) {
+        return new OrderLine(
+                line.productId(),
+                line.quantity(),
+                line.unitPrice() == 0 && !isFree ? null : Long.valueOf(line.unitPrice()),
+                Objects.equals(line.itemId(), order.saleId()) ? null : line.itemId());
+    }
+
+    /// Asks the saga to compensate an ended order. A reopened order's saga no longer has a
+    /// deadline, so it gets a cancellation request.
+    static OrderEvent ended(Order order, @Nullable String note) {
+        var kept = order.cancellation();
+        return order.status() == OrderStatus.TIMEOUT && !order.offline().isReopened()
+                ? new PaymentTimedOut(
+                        order.id(), order.version(), Objects.requireNonNull(order.paymentDueAt()))
+                : cancelRequested(
+                        order,
+                        kept != null && kept.reason() == order.reason()
+                                ? kept
+                                : new Order.Cancellation(
+                                        Objects.requireNonNull(order.reason()), note));
+    }
+
+    static OrderEvent cancelRequested(Order order, Order.Cancellation cancellation) {
+        var writtenOff =
+                order.lines().stream()
+                        .filter(line -> line.writtenOff() > 0)
+                        .map(line -> new OrderLine(line.productId(), line.writtenOff()))
+                        .toList();
+        return new OrderCancelRequested(
+                order.id(),
+                order.version(),
+                cancellation.reason(),
+                cancellation.note(),
+                order.updatedAt(),
+                writtenOff.isEmpty() ? null : writtenOff,
+                cancellation.message());
+    }
+
+    static OrderEvent authorized(Order order) {
+        return new PaymentAuthorized(order.id(), order.version(), order.updatedAt());
+    }
+
+    /// Names the country unless it is the shop's own.
+    private static @Nullable String deliveryAddress(Order order, OrderSettings settings) {
+        var address = order.fulfilment() == null ? null : order.fulfilment().address();
+        if (address == null) {
+            return null;
+        }
+        return address.country().equals(settings.law().country())
+                ? address.place()
+                : address.place() + ", " + address.country();
+    }
+
+    static OrderPaid paid(Order order, OrderSettings settings) {
+        var fulfilment = settings.fulfilment();
+        var wanted = order.fulfilment();
+        var store =
+                wanted == null || wanted.storeId() == null
+                        ? null
+                        : fulfilment.storeEvenIfRemoved(wanted.storeId()).orElse(null);
+        var purchase =
+                new Purchase(
+                        priced(order.linesLeft()),
+                        order.bill().discount(),
+                        ifPositive(order.bill().deliveryCost()),
+                        store == null ? null : store.name(),
+                        store == null ? null : store.address(),
+                        wanted != null && wanted.type() == Fulfilment.Type.DELIVERY,
+                        order.checkout().termsVersion(),
+                        deliveryAddress(order, settings),
+                        order.replaces(),
+                        order.conditions().withdrawalDays(),
+                        order.conditions().vatIn(order.total()));
+        return new OrderPaid(
+                order.id(),
+                order.version(),
+                order.customerId(),
+                order.units(),
+                order.total(),
+                order.updatedAt(),
+                purchase,
+                order.offline().isReopened() ? Boolean.TRUE : null);
+    }
+
+    /// @param order the order, which may be newer than the adjustment
+    static OrderEvent reduced(Order order, Adjustment adjustment) {
+        var left =
+                order.lines().stream()
+                        .map(it ->
+                                new ReducedLine(
+                                        it.productId(),
+                                        it.quantity(),
+                                        it.writtenOff(),
+                                        it.packSize()))
+                        .toList();
+        return new OrderReduced(
+                order.id(),
+                adjustment.orderVersion(),
+                order.customerId(),
+                priced(adjustment.removed()),
+                left,
+                order.total(),
+                order.updatedAt(),
+                ifPositive(adjustment.repriced()),
+                order.billing().basis().couponLapsed());
+    }
+
+    /// @param adjustment the adjustment being refunded; null for an ended order's final refund
+    static OrderEvent refunded(
+            Order order,
+            long version,
+            Refund refund,
+            @Nullable Adjustment adjustment,
+            boolean inFull) {
+        boolean isEnded = order.status().isEnded();
+        var ofOrder = isEnded ? order.linesLeft() : List.<LineItem>of();
+        return new OrderRefunded(
+                order.id(),
+                version,
+                order.customerId(),
+                refund.amount(),
+                refund.since(),
+                refund.settlement(),
+                adjustment == null ? null : adjustment.message(),
+                inFull,
+                priced(adjustment == null ? ofOrder : adjustment.removed()),
+                isEnded ? List.of() : priced(order.linesLeft()),
+                ifPositive(
+                        adjustment == null
+                                ? order.billing().keptForBox() - order.bill().deliveryCost()
+                                : adjustment.repriced()),
+                adjustment == null ? null : ifPositive(adjustment.retained()),
+                ifPositive(
+                        adjustment == null
+                                ? Math.min(
+                                        refund.amount(),
+                                        order.bill().deliveryCost() - order.billing().keptForBox())
+                                : adjustment.delivery()),
+                order.billing().basis().hasRefundedUnits()
+                        ? priced(order.billing().linesBought())
+                        : null);
+    }
+
+    static @Nullable Long ifPositive(long amount) {
+        return amount > 0 ? amount : null;
+    }
+
+    /// An order that was lost before it got its prices can still have a refund.
+    private static List<PricedLine> priced(List<LineItem> lines) {
+        return lines.stream()
+                .filter(line -> line.quantity() > 0 && line.title() != null)
+                .map(LineItem::priced)
+                .toList();
+    }
+
+    /// @param wasConfirmed whether the customer had already been told that the refund was made
+    static OrderEvent refundFailed(Order order, Refund refund, boolean wasConfirmed) {
+        return new OrderEvent.RefundFailed(
+                order.id(),
+                order.version(),
+                refund.amount(),
+                Objects.requireNonNull(refund.error()),
+                wasConfirmed,
+                order.updatedAt());
+    }
+
+    static OrderEvent disputed(Order order, Dispute dispute) {
+        return new OrderEvent.PaymentDisputed(
+                order.id(),
+                order.version(),
+                dispute.amount(),
+                dispute.reason(),
+                dispute.respondBy(),
+                order.updatedAt());
+    }
+
+    static OrderEvent chargedBack(Order order, Dispute dispute, boolean inFull) {
+        return new OrderEvent.PaymentChargedBack(
+                order.id(), order.version(), dispute.amount(), inFull, order.updatedAt());
+    }
+
+    static OrderEvent addressChanged(Order order, boolean byStaff, OrderSettings settings) {
+        return new OrderEvent.AddressChanged(
+                order.id(),
+                order.version(),
+                order.customerId(),
+                byStaff,
+                order.updatedAt(),
+                Objects.requireNonNull(deliveryAddress(order, settings)));
+    }
+
+    /// @param corrected whether the customer was told another carrier or number before
+    static OrderEvent shipped(Order order, Shipment shipment, boolean corrected) {
+        return new OrderShipped(
+                order.id(),
+                order.version(),
+                order.customerId(),
+                shipment.carrier(),
+                order.updatedAt(),
+                corrected,
+                shipment.parcels(),
+                priced(order.linesLeft()));
+    }
+
+    /// @param extended whether the order was ready before, with an earlier deadline
+    static OrderEvent ready(Order order, Store store, boolean extended) {
+        var pickup = Objects.requireNonNull(order.handover().pickup());
+        return new OrderReady(
+                order.id(),
+                order.version(),
+                order.customerId(),
+                pickup.code(),
+                store.name(),
+                store.address(),
+                store.hours(),
+                pickup.collectBy(),
+                order.updatedAt(),
+                extended);
+    }
+}

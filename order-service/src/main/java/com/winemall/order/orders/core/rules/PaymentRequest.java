@@ -1,0 +1,31 @@
+package com.winemall.order.orders.core.rules;
+
+import com.winemall.contracts.PaymentMethod;
+import com.winemall.order.orders.core.order.Order;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/// What the customer of an order is asked to pay.
+///
+/// @param amount the amount due, in minor units
+/// @param deadline the payment deadline; null for a paid order, which can be underpaid after staff
+///   withdraw an entry
+record PaymentRequest(PaymentMethod method, long amount, @Nullable Instant deadline) {
+
+    /// Returns null if the order cannot owe money, or its deadline is not confirmed yet.
+    static @Nullable PaymentRequest of(Order order) {
+        var offline = order.offlinePayment();
+        if (!order.awaitsPayment()) {
+            return offline != null && order.status().isPaid()
+                    ? new PaymentRequest(offline.method(), order.offline().moneyMissing(), null)
+                    : null;
+        }
+        if (offline == null) {
+            return new PaymentRequest(PaymentMethod.PROVIDER, order.total(), order.paymentDueAt());
+        }
+        return order.offline().awaitsLongerHold()
+                ? null
+                : new PaymentRequest(
+                        offline.method(), order.offline().amountToCover(), order.paymentDueAt());
+    }
+}

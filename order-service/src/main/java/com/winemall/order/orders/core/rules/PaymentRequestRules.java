@@ -1,0 +1,80 @@
+package com.winemall.order.orders.core.rules;
+
+import com.winemall.contracts.PaymentMethod;
+import com.winemall.contracts.QuietHours;
+import com.winemall.contracts.order.OrderEvent.PaymentMethodChosen;
+import com.winemall.contracts.order.OrderEvent.PaymentRequestRevised;
+import com.winemall.contracts.order.TransferAccount;
+import com.winemall.order.orders.core.order.Order;
+import java.time.Duration;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// Keeps the payment request in sync with the order (ADR 99). [OrderBatch#finish] detects changes
+/// to the amount or deadline, so other rules need not report them.
+///
+/// Not thread-safe. Use it only in the transaction that holds the order lock.
+public record PaymentRequestRules(Order order, OrderBatch batch) {
+
+    /// Sends the new bank details to a customer whose transfer is outstanding.
+    public void accountChanged(TransferAccount account) {
+        var request = PaymentRequest.of(order);
+        if (request != null && request.method() == PaymentMethod.TRANSFER && request.amount() > 0) {
+            publish(request, account);
+        }
+    }
+
+    /// Sends a new request if the batch has changed it.
+    ///
+    /// @param before the request when the order was locked
+    void reviseIfChanged(@Nullable PaymentRequest before) {
+        var request = PaymentRequest.of(order);
+        // The saga's outcome is the first request.
+        if (request == null || order.statusBefore().isUndecided()) {
+            return;
+        }
+        var told = afterChoice(before);
+        // An order that has just been covered gets its contract instead.
+        boolean isCovered = request.amount() == 0 && !order.statusBefore().isPaid();
+        if (!request.equals(told) && !isCovered && !isSeenOnPage(told, request)) {
+            publish(request, null);
+        }
+    }
+
+    /// A choice of the payment method is a request of its own.
+    private @Nullable PaymentRequest afterChoice(@Nullable PaymentRequest before) {
+        var told = before;
+        for (var event : batch.events()) {
+            if (event instanceof PaymentMethodChosen it && it.orderId().equals(order.id())) {
+                told = new PaymentRequest(it.way(), it.amount(), it.paymentDueAt());
+            }
+        }
+        return told;
+    }
+
+    /// A customer with less than an hour to pay online is looking at the page. An extension of
+    /// under an hour was either requested there, or is explained in the ballot winner's email.
+    private boolean isSeenOnPage(@Nullable PaymentRequest told, PaymentRequest request) {
+        if (request.method() != PaymentMethod.PROVIDER || told == null || told.deadline() == null) {
+            return false;
+        }
+        var deadline = Objects.requireNonNull(request.deadline());
+        var from = told.amount() == request.amount() ? told.deadline() : order.placedAt();
+        return !QuietHours.isLong(Duration.between(from, deadline));
+    }
+
+    private void publish(PaymentRequest request, @Nullable TransferAccount newAccount) {
+        order.revision().touch();
+        batch.publish(
+                new PaymentRequestRevised(
+                        order.id(),
+                        order.version(),
+                        order.customerId(),
+                        request.method(),
+                        request.amount(),
+                        request.deadline(),
+                        order.offline().paysAtPickup() ? order.handover().code() : null,
+                        newAccount,
+                        batch.now));
+    }
+}

@@ -1,0 +1,395 @@
+package com.winemall.order.orders.core.rules;
+
+import com.winemall.contracts.CancelReason;
+import com.winemall.contracts.PaymentMethod;
+import com.winemall.contracts.order.OrderEvent.PaymentPageOpened;
+import com.winemall.order.orders.core.fulfilment.Fulfilment;
+import com.winemall.order.orders.core.order.FulfilmentSettings;
+import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.core.order.OrderStatus;
+import com.winemall.order.orders.core.payments.PayOrder.Outcome;
+import com.winemall.order.orders.core.payments.PayOrder.Outcome.Refusal;
+import com.winemall.order.orders.core.payments.Payment;
+import com.winemall.order.orders.core.payments.PaymentSettings;
+import com.winemall.order.orders.core.payments.PaymentStatus;
+import com.winemall.order.orders.core.payments.SecondPayment;
+import com.winemall.order.orders.core.provider.PaymentProvider.ActionRequired;
+import com.winemall.order.orders.core.provider.PaymentProvider.Answer;
+import com.winemall.order.orders.core.provider.PaymentProvider.Authorized;
+import com.winemall.order.orders.core.provider.PaymentProvider.CaptureRefused;
+import com.winemall.order.orders.core.provider.PaymentProvider.Captured;
+import com.winemall.order.orders.core.provider.PaymentProvider.Charged;
+import com.winemall.order.orders.core.provider.PaymentProvider.Declined;
+import com.winemall.order.orders.core.provider.PaymentProvider.Intent;
+import com.winemall.order.orders.core.provider.PaymentProvider.Money;
+import com.winemall.order.orders.core.provider.PaymentProvider.NotDone;
+import com.winemall.order.orders.core.provider.PaymentProvider.PaidTwice;
+import com.winemall.order.orders.core.provider.PaymentProvider.RefundDue;
+import com.winemall.order.orders.core.provider.PaymentProvider.RefundRefused;
+import com.winemall.order.orders.core.provider.PaymentProvider.Rejected;
+import com.winemall.order.orders.core.provider.PaymentProvider.Released;
+import com.winemall.order.orders.core.provider.PaymentProvider.Unknown;
+import com.winemall.order.orders.core.provider.PaymentToken;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// The payment state machine: authorise the payment, let the saga commit the stock, and only then
+/// capture. See [#confirmed] for late payments. Amounts are in minor units.
+///
+/// Not thread-safe, and valid only inside the transaction that holds the order's lock.
+public record PaymentRules(Order order, OrderBatch batch) {
+
+    /// Returns why an order cannot be paid now, or empty if it can.
+    public static Optional<Refusal> refusal(
+            Order order, FulfilmentSettings fulfilment, Instant now) {
+        if (order.status() != OrderStatus.NOTPAYED) {
+            return Optional.of(
+                    order.status() == OrderStatus.TIMEOUT
+                            ? new Outcome.WindowClosed(order)
+                            : new Outcome.NotPayable(order));
+        }
+        if (order.isOverdue(now)) {
+            return Optional.of(new Outcome.WindowClosed(order));
+        }
+        return fulfilment.lacksAddress(order)
+                ? Optional.of(new Outcome.AddressMissing(order))
+                : Optional.empty();
+    }
+
+    /// Completes checkout before the redirect to the provider's hosted payment page. The order
+    /// stays NOTPAYED.
+    ///
+    /// @param wanted the chosen pick-up or delivery; null keeps the current one
+    /// @param termsVersion the version of the terms shown to the customer
+    /// @param confirmedAge the confirmed age in years, recorded only the first time
+    /// @return why the order cannot be paid, in which case it has not changed
+    public Optional<Refusal> checkOut(
+            @Nullable Fulfilment wanted,
+            @Nullable String termsVersion,
+            @Nullable Integer confirmedAge) {
+        var refusal = checkoutRefusal(wanted);
+        if (refusal.isPresent()) {
+            return refusal;
+        }
+        if (wanted != null
+                && wanted.type() == Fulfilment.Type.DELIVERY
+                && order.offline().paysAtPickup()) {
+            return Optional.of(new Outcome.PickupNeeded(order));
+        }
+        completeCheckout(wanted, termsVersion, confirmedAge);
+        batch.publish(
+                new PaymentPageOpened(
+                        order.id(),
+                        order.version(),
+                        batch.now,
+                        Objects.requireNonNull(order.paymentDueAt())));
+        return Optional.empty();
+    }
+
+    Optional<Refusal> checkoutRefusal(@Nullable Fulfilment wanted) {
+        return refusal(order, batch.settings.fulfilment(), batch.now)
+                .filter(it -> wanted == null || !(it instanceof Outcome.AddressMissing))
+                .or(() ->
+                        wanted != null && new FulfilmentRules(order, batch).isTooCheapWith(wanted)
+                                ? Optional.of(new Outcome.TooCheap(order))
+                                : Optional.empty());
+    }
+
+    /// Call it only if there is no [#checkoutRefusal].
+    void completeCheckout(
+            @Nullable Fulfilment wanted,
+            @Nullable String termsVersion,
+            @Nullable Integer confirmedAge) {
+        var locked = new LockedOrder(order, batch);
+        if (wanted != null) {
+            locked.fulfilment().choose(wanted);
+        }
+        if (termsVersion != null) {
+            locked.acceptTerms(termsVersion);
+        }
+        if (confirmedAge != null && order.checkout().confirmedAge() == null) {
+            order.setCheckout(order.checkout().withConfirmedAge(confirmedAge));
+        }
+    }
+
+    /// Sets the order to PAYING before any money moves. The order is locked, so this cannot race
+    /// with the deadline, a cancellation or a second payment.
+    ///
+    /// @return the payment, leased for `PaymentSteps.pay`; empty if there is a [#refusal], or while
+    ///   another order of its box is being paid
+    public Optional<Payment> start(PaymentToken token) {
+        return refusal(order, batch.settings.fulfilment(), batch.now).isPresent()
+                        || new BoxRules(order, batch).awaitsOtherPayment()
+                ? Optional.empty()
+                : Optional.of(attempt(token));
+    }
+
+    /// Like [#start(PaymentToken)], but changes nothing if [#totalRose] refuses.
+    public Optional<Payment> start(PaymentToken token, @Nullable Long shownTotal) {
+        return totalRose(order, shownTotal).isPresent() ? Optional.empty() : start(token);
+    }
+
+    /// Refuses to charge more than the customer was shown. An added order's total can rise without
+    /// any action by the customer (ADR 60).
+    public static Optional<Refusal> totalRose(Order order, @Nullable Long shownTotal) {
+        return shownTotal != null && order.total() > shownTotal
+                ? Optional.of(new Outcome.TotalRose(order))
+                : Optional.empty();
+    }
+
+    /// Starts the payment of an order that costs nothing, without waiting for the customer.
+    void startFree() {
+        call(attempt(PaymentToken.NONE));
+    }
+
+    /// Starts an offline payment recorded by staff. [#confirmOffline] follows in the same
+    /// transaction.
+    void startOffline(PaymentMethod method) {
+        attempt(PaymentToken.NONE, method);
+    }
+
+    void confirmOffline() {
+        confirmed(order.total(), null, true);
+    }
+
+    private Payment attempt(PaymentToken token) {
+        return attempt(token, PaymentMethod.PROVIDER);
+    }
+
+    private Payment attempt(PaymentToken token, PaymentMethod method) {
+        order.startPaying();
+        return batch.payments.put(
+                Payment.attempt(
+                        order,
+                        batch.payments.find(order),
+                        token,
+                        method,
+                        batch.settings.mode(),
+                        batch.now));
+    }
+
+    /// Applies the payment provider's response, with an optimistic concurrency check.
+    ///
+    /// @param asked the payment as it was when the provider was called
+    /// @return false if the response is stale and was ignored, because the payment's status or
+    ///   attempt has changed
+    public boolean applyAnswer(Payment asked, Answer answer) {
+        var payment = Objects.requireNonNull(batch.payments.find(order));
+        if (!payment.isSameAttemptAs(asked)) {
+            return false;
+        }
+        var now = batch.now;
+        switch (answer) {
+            case Authorized(var reference) -> confirmed(payment.amount(), reference, false);
+            case Charged(var reference) -> confirmed(payment.amount(), reference, true);
+            case Declined(var reason) -> failed(payment, reason);
+            case Rejected(var reason) -> failed(payment, reason);
+            case NotDone(var reason) -> failed(payment, reason);
+            case ActionRequired _ ->
+                    failed(payment, "the customer has to act at the provider's page");
+            case Captured _ -> captured(payment);
+            case CaptureRefused(var reason) -> end(CancelReason.OVERDUE, reason);
+            case Released _ when payment.isOffline() ->
+                    batch.payments.put(payment.earlierAttemptClosed(now));
+            case Released _ -> {
+                batch.payments.put(payment.released(now));
+                order.revision().touch();
+            }
+            case PaidTwice(var amount, var isLeft) -> {
+                noteSecondPayment(amount, isLeft);
+                batch.payments.put(payment.earlierAttemptClosed(now));
+            }
+            case RefundDue(var amount) -> {
+                batch.payments.put(payment.leftToRefund(now));
+                order.revision().touch();
+                // An order ends only once, so its id can serve as the id of its final refund.
+                new RefundRules(order, batch)
+                        .request(order.id().value(), lastRefund(payment, amount));
+            }
+            case RefundRefused(var reason) -> {
+                var delay = batch.settings.payments().refundRetryDelay();
+                batch.payments.put(payment.refundRefused(delay, reason, now));
+            }
+            case Unknown(var reason) -> {
+                var delay = PaymentSettings.retryDelay(payment.failures());
+                batch.payments.put(payment.postponed(now.plus(delay), reason, now));
+            }
+        }
+        return true;
+    }
+
+    /// A change of the order's box may have refunded a part since the amount was determined.
+    private long lastRefund(Payment payment, long due) {
+        return order.handover().boxId() == null || payment.capturedAt() == null
+                ? due
+                : payment.rest() - order.billing().keptForBox();
+    }
+
+    /// Applies the provider's record of the payment, which was looked up after a webhook.
+    ///
+    /// @return false if the record cannot be applied yet, so the provider must retry its webhook
+    public boolean reported(Intent intent) {
+        var payment = batch.payments.find(order);
+        if (payment != null && payment.isOffline() && order.status() != OrderStatus.NOTPAYED) {
+            return returnSecondPayment(payment, intent);
+        }
+        boolean hasEnded =
+                order.status() == OrderStatus.TIMEOUT || order.status() == OrderStatus.CANCELLED;
+        return !hasEnded
+                || intent.money() != Money.CAPTURED
+                || confirmed(intent.amount(), intent.reference(), true);
+    }
+
+    /// Starts to void or refund a duplicate online payment for an order paid at pick-up or by bank
+    /// transfer.
+    ///
+    /// @return false if a provider request is in flight, which may have missed this payment
+    private boolean returnSecondPayment(Payment offline, Intent intent) {
+        if (intent.money() == Money.CAPTURED || intent.refunded() > 0) {
+            noteSecondPayment(intent.amount(), intent.atProvider() > 0);
+        }
+        if (intent.atProvider() == 0) {
+            return true;
+        }
+        if (offline.dueAt() != null) {
+            return false;
+        }
+        var leased = offline.knownAs(intent.reference()).closingEarlierAttempt(batch.now);
+        batch.paymentCalls.put(order.id(), batch.payments.put(leased));
+        return true;
+    }
+
+    private void noteSecondPayment(long amount, boolean isLeft) {
+        batch.secondPayments.put(
+                order.id(), new SecondPayment(order.id(), amount, isLeft, batch.now));
+    }
+
+    /// Applies a confirmed authorisation or capture, before or after the deadline. A payment counts
+    /// if it *began* before the deadline, which [#start] enforces.
+    ///
+    /// @return false if the confirmation cannot be applied yet, so the provider must retry its
+    ///   webhook
+    private boolean confirmed(long amount, @Nullable String reference, boolean isTaken) {
+        var payment = batch.payments.find(order);
+        if (payment != null && payment.status() == PaymentStatus.AUTHORIZING) {
+            // The payment began in time, so it counts however late its confirmation is. If the hold
+            // has expired meanwhile, the saga ends the order with STOCK_LOST, and the money is
+            // returned.
+            batch.payments.put(
+                    payment.authorized(reference, isTaken ? batch.now : null, batch.now));
+            order.authorize(batch.askAgainAt());
+            batch.publish(OrderEvents.authorized(order));
+            return true;
+        }
+        // From here on the order has already ended. It stays ended, and the money is returned.
+        if (payment == null) {
+            call(Payment.unasked(order.id(), amount, batch.settings.mode(), batch.now));
+            return true;
+        }
+        if (payment.capturedAt() != null) {
+            // This charge is already recorded, and a refund returns it.
+            return true;
+        }
+        if (payment.status() == PaymentStatus.RETURNING) {
+            // The in-flight request to void the payment may have read it before the money arrived.
+            return false;
+        }
+        call(payment.returning(null, batch.now));
+        return true;
+    }
+
+    /// Lets the customer try again after a failed payment, or ends the order if its deadline has
+    /// passed.
+    private void failed(Payment payment, String reason) {
+        if (order.isOverdue(batch.now)) {
+            end(CancelReason.PAYMENT_TIMEOUT, reason);
+        } else {
+            order.reopenForPayment();
+            batch.payments.put(payment.failed(reason, batch.now));
+            new BillingRules(order, batch).repriceBox();
+        }
+    }
+
+    /// Starts the capture once the stock is committed. Idempotent: a duplicate outcome finds the
+    /// payment already CAPTURING.
+    void capture() {
+        var payment = batch.payments.find(order);
+        if (payment != null && payment.status() == PaymentStatus.AUTHORIZED) {
+            call(payment.capturing(batch.now));
+        }
+    }
+
+    private void captured(Payment payment) {
+        batch.payments.put(payment.captured(batch.now));
+        order.markPaid(payment.test());
+        batch.paid.add(order);
+        batch.publish(OrderEvents.paid(order, batch.settings));
+        new BillingRules(order, batch).repriceBox();
+        // Staff may have withdrawn an entry while the saga was committing the stock.
+        if (payment.isOffline() && new CorrectionRules(order, batch).followMoney()) {
+            new OfflinePaymentRules(order, batch).announce();
+        }
+    }
+
+    /// @param error the provider's error message
+    private void end(CancelReason why, String error) {
+        order.end(why, batch.askAgainAt());
+        giveBack(error);
+        batch.publish(OrderEvents.ended(order, null));
+    }
+
+    /// Starts to void or refund an ended order's payment. Even a failed payment is voided: that
+    /// closes the intent, so the provider rejects a late authorisation.
+    void giveBack(@Nullable String error) {
+        // An order that never had a payment deadline has no payment, so the query is skipped.
+        var payment = order.paymentDueAt() == null ? null : batch.payments.find(order);
+        if (payment == null) {
+            return;
+        }
+        if (payment.isWithdrawn()) {
+            batch.payments.put(payment.released(batch.now));
+        } else {
+            call(payment.returning(error, batch.now));
+        }
+    }
+
+    /// Marks the order as paid when the database transaction that recorded its capture was lost.
+    void capturedUnnoticed(Intent intent) {
+        var payment =
+                order.status() == OrderStatus.NOTPAYED
+                        ? attempt(PaymentToken.NONE)
+                        : Objects.requireNonNull(batch.payments.find(order));
+        captured(payment.knownAs(intent.reference()));
+    }
+
+    /// Starts to void or refund an ended order's payment that only the provider has recorded.
+    void giveBackUnnoticed(Intent intent) {
+        var payment = batch.payments.find(order);
+        if (payment == null) {
+            call(
+                    Payment.unasked(order.id(), intent.amount(), batch.settings.mode(), batch.now)
+                            .knownAs(intent.reference()));
+        } else if (payment.isOffline()) {
+            returnSecondPayment(payment, intent);
+        } else if (payment.capturedAt() == null) {
+            call(payment.knownAs(intent.reference()).returning(null, batch.now));
+        }
+    }
+
+    /// Starts the payment's next step. An offline payment involves no provider, so its result is
+    /// applied immediately.
+    private void call(Payment leased) {
+        batch.payments.put(leased);
+        if (leased.isOffline()) {
+            applyAnswer(
+                    leased,
+                    leased.status() == PaymentStatus.CAPTURING
+                            ? new Captured()
+                            : new RefundDue(leased.rest()));
+        } else {
+            batch.paymentCalls.put(order.id(), leased);
+        }
+    }
+}

@@ -1,0 +1,138 @@
+package com.winemall.order.orders.core.rules;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.order.OrderEvent;
+import com.winemall.contracts.order.OrderEvent.OrderCollected;
+import com.winemall.contracts.order.OrderEvent.ReadinessWithdrawn;
+import com.winemall.contracts.order.OrderEvent.StoreMoved;
+import com.winemall.order.orders.core.fulfilment.Fulfilment;
+import com.winemall.order.orders.core.fulfilment.FulfilmentHold;
+import com.winemall.order.orders.core.fulfilment.Pickup;
+import com.winemall.order.orders.core.fulfilment.StoreId;
+import com.winemall.order.orders.core.order.FulfilmentSettings;
+import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.core.order.OrderStatus;
+import com.winemall.order.orders.core.rules.FulfilmentRules.Outcome;
+import com.winemall.settings.PickupOffer.PickupStore;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// Marks an order as ready for pick-up, and hands it over against its pick-up code.
+///
+/// Not thread-safe. Use it only in the transaction that holds the order lock.
+public record PickupRules(Order order, OrderBatch batch) {
+
+    /// @param at the store; if null, the store that the customer chose, or else the first store
+    /// @param code the pick-up code, used unless the customer already has one
+    public Outcome ready(@Nullable StoreId at, String code) {
+        if (!settings().canReachCustomerBy(order, Fulfilment.Type.PICKUP)) {
+            return new Outcome.NotForPickup(order);
+        }
+        if (order.status() != OrderStatus.PREPARING) {
+            return new Outcome.WrongStatus(order);
+        }
+        var obstacle = holds().whyNotGivenOut();
+        if (obstacle != null) {
+            return obstacle;
+        }
+        var wanted = order.fulfilment();
+        var store =
+                settings().store(at == null && wanted != null ? wanted.storeId() : at).orElse(null);
+        if (store == null) {
+            return new Outcome.UnknownStore();
+        }
+        order.handover()
+                .makeReady(
+                        new Pickup(
+                                store.id(),
+                                Objects.requireNonNullElse(order.handover().code(), code),
+                                new DeadlineRules(order, batch).startTimeToCollect()));
+        return done(OrderEvents.ready(order, store, false));
+    }
+
+    /// Tells the customer the new address, if the order is still to be collected in this store. A
+    /// PENDING order may have no saga yet, and its contract will name the new address.
+    public void storeMoved(PickupStore store) {
+        var status = order.status();
+        boolean isWaiting = status != OrderStatus.PENDING && !status.isEnded() && !status.hasLeft();
+        if (isWaiting && new StoreId(store.id()).equals(order.handover().storeId())) {
+            order.revision().touch();
+            batch.publish(
+                    new StoreMoved(
+                            order.id(),
+                            order.version(),
+                            order.customerId(),
+                            store.name(),
+                            store.address(),
+                            store.hours(),
+                            batch.now));
+        }
+    }
+
+    /// Undoes [#ready]. The order gets a new code and a new deadline when it is really ready.
+    public Outcome withdrawReadiness() {
+        if (order.status() != OrderStatus.READY) {
+            return new Outcome.WrongStatus(order);
+        }
+        order.handover().withdrawReadiness();
+        return done(
+                new ReadinessWithdrawn(order.id(), order.version(), order.customerId(), batch.now));
+    }
+
+    /// @param staffId the ID of the staff member who checked the customer's identity document
+    public Outcome collect(String code, CustomerId staffId, String staffName) {
+        var pickup = order.handover().openPickup();
+        if (!order.status().isInShop() || pickup == null) {
+            return new Outcome.WrongStatus(order);
+        }
+        var obstacle =
+                order.hold() == null ? checkAtCounter(code) : new Outcome.OnHold(order.hold());
+        if (obstacle != null) {
+            return obstacle;
+        }
+        order.handover()
+                .collect(pickup.collected(new Pickup.Collection(staffId, staffName, batch.now)));
+        return done(new OrderCollected(order.id(), order.version(), order.customerId(), batch.now));
+    }
+
+    /// Returns what prevents the hand-over apart from missing money, or null if nothing does. A
+    /// wrong code is counted.
+    @Nullable Outcome checkAtCounter(String code) {
+        var pickup = order.handover().openPickup();
+        if (pickup == null || order.isOverdue(batch.now)) {
+            return new Outcome.WrongStatus(order);
+        }
+        var obstacle =
+                order.hold() == FulfilmentHold.UNPAID
+                        ? holds().obstacleBesidesHold()
+                        : holds().whyNotGivenOut();
+        if (obstacle != null) {
+            return obstacle;
+        }
+        if (order.isInDoubt()) {
+            return new Outcome.OnHold(FulfilmentHold.IN_DOUBT);
+        }
+        var pause = pickup.pauseLeft(batch.now);
+        if (pause.isPositive()) {
+            return new Outcome.TooManyWrongCodes(pause);
+        }
+        if (!pickup.code().equals(code)) {
+            order.handover().setPickup(pickup.afterWrongCode(batch.now));
+            return new Outcome.WrongCode();
+        }
+        return null;
+    }
+
+    private HoldRules holds() {
+        return new HoldRules(order, batch);
+    }
+
+    private FulfilmentSettings settings() {
+        return batch.settings.fulfilment();
+    }
+
+    private Outcome done(OrderEvent event) {
+        batch.publish(event);
+        return new Outcome.Done(order);
+    }
+}

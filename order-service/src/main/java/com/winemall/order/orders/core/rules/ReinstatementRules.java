@@ -1,0 +1,167 @@
+package com.winemall.order.orders.core.rules;
+
+import com.winemall.contracts.CancelReason;
+import com.winemall.contracts.CouponCode;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.ProductId;
+import com.winemall.contracts.WhenOutOfStock;
+import com.winemall.contracts.order.OrderEvent.MoneyRecorded;
+import com.winemall.order.orders.core.order.Checkout;
+import com.winemall.order.orders.core.order.OfflinePayment;
+import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.core.order.OrderOrigin;
+import com.winemall.order.orders.core.order.OrderState;
+import com.winemall.order.orders.core.order.OrderStatus;
+import com.winemall.order.orders.core.order.Placement;
+import com.winemall.order.orders.core.pricing.LineItem;
+import com.winemall.order.orders.core.rules.OfflinePaymentRules.NewEntry;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Reinstates an order whose payment arrived after the deadline (ADR 98). Ended states are
+/// terminal, so the payment moves to a new order with the same wines and prices. Its saga reserves
+/// only generally available stock, and redeems the coupon again.
+///
+/// Not thread-safe. Use it only in the transaction that holds the order lock.
+public record ReinstatementRules(Order order, OrderBatch batch) {
+
+    /// No transfer takes this long, and staff must not sell at the prices of any earlier time.
+    private static final Duration LATE_MAX = Duration.ofDays(30);
+
+    /// Places the new order. Idempotent: a retry finds the same order, and a rejection changes
+    /// nothing.
+    ///
+    /// @param late money to record first; null if all of it is recorded
+    /// @param within the time in which the customer has to pay any rest
+    /// @param available the units of each wine that a customer could order now, as far as they are
+    ///   known. The saga would also take a wine that is off sale, because its price is agreed.
+    public Outcome place(
+            @Nullable NewEntry late,
+            Order.Staff by,
+            Duration within,
+            Map<ProductId, Integer> available) {
+        var successorId = order.offline().reinstatedAs();
+        if (successorId != null) {
+            return repeated(successorId, late);
+        }
+        var obstacle = whyNot();
+        if (obstacle != null) {
+            return new Outcome.NotPossible(order, obstacle);
+        }
+        var account = Objects.requireNonNull(order.offlinePayment());
+        if (late != null && account.entry(late.id()).isEmpty()) {
+            if (account.entries().size() >= OfflinePaymentRules.ENTRIES_MAX) {
+                return new Outcome.NotPossible(order, "No further money can be recorded for it");
+            }
+            account = account.with(late.at(batch.now));
+        }
+        if (account.received() <= 0 || account.received() < order.total()) {
+            return new Outcome.NotPossible(order, "The money does not cover the order");
+        }
+        for (var line : order.linesLeft()) {
+            var units = available.get(line.productId());
+            if (units == null) {
+                return new Outcome.NotPossible(
+                        order, "The stock cannot be looked up. Try again in a moment");
+            }
+            if (units < line.quantity()) {
+                return new Outcome.OutOfStock(line.productId(), units);
+            }
+        }
+
+        var successor = successor(account, by, within);
+        order.offline().setOfflinePayment(account.withoutEntries());
+        order.offline().reinstateAs(successor.id());
+        batch.publish(
+                new MoneyRecorded(
+                        order.id(),
+                        order.version(),
+                        order.customerId(),
+                        MoneyRecorded.Kind.RECEIVED,
+                        account.received(),
+                        0,
+                        0,
+                        by.name(),
+                        batch.now,
+                        successor.id()));
+        batch.place(successor);
+        return new Outcome.Placed(successor);
+    }
+
+    /// Creates an order that has the wines, the prices, the terms and the money of this one.
+    private Order successor(OfflinePayment account, Order.Staff by, Duration within) {
+        var lines =
+                order.linesLeft().stream()
+                        .map(it -> LineItem.agreed(it.productId(), it.quantity(), it.unitPrice()))
+                        .toList();
+        var agreed = order.checkout();
+        var checkout =
+                new Checkout(coupon(), agreed.termsVersion(), agreed.confirmedAge(), null, by);
+        var times = batch.settings.times();
+
+        var state = OrderState.pending(lines, checkout, times, batch.now);
+        state.fulfilment = order.fulfilment();
+        state.conditions = order.conditions();
+        state.offlinePayment = account.askedUntil(batch.now);
+        state.reinstates = order.id();
+
+        var terms =
+                new Placement.Terms(
+                        OrderOrigin.STAFF,
+                        WhenOutOfStock.CANCEL,
+                        null,
+                        within,
+                        order.billing().bottlesToKeep());
+        var id = new OrderId(batch.ids.get());
+        return new Order(Placement.of(id, order.customerId(), terms, times, batch.now), state);
+    }
+
+    private Outcome repeated(OrderId successorId, @Nullable NewEntry late) {
+        var successor = batch.otherOrders.of(Set.of(successorId)).iterator().next();
+        return late == null
+                        || Objects.requireNonNull(successor.offlinePayment())
+                                .entry(late.id())
+                                .isPresent()
+                ? new Outcome.Placed(successor)
+                : new Outcome.NotPossible(order, "The order was reinstated before");
+    }
+
+    /// Staff can try again with a new order that the saga has refused.
+    private @Nullable String whyNot() {
+        if (order.offlinePayment() == null
+                || !(order.status() == OrderStatus.TIMEOUT || order.wasRefused())) {
+            return "Only an order that has lapsed while it waited for a transfer or a pick-up can be reinstated";
+        }
+        var endedAt = Objects.requireNonNullElse(order.paymentDueAt(), order.placedAt());
+        if (batch.now.isAfter(endedAt.plus(LATE_MAX))) {
+            return "The order has lapsed more than %d days ago".formatted(LATE_MAX.toDays());
+        }
+        if (order.dueAt() != null) {
+            return "Its bottles and its coupon are not back yet. Try again in a moment";
+        }
+        return order.storedHold() != null || order.isInDoubt()
+                ? "The order is on hold for a review or a finding of the audit"
+                : null;
+    }
+
+    /// Returns null if the coupon gave no discount, or has just been refused.
+    private @Nullable CouponCode coupon() {
+        boolean counts =
+                order.wasRefused()
+                        ? order.reason() != CancelReason.COUPON_REJECTED
+                        : order.bill().discount() > 0;
+        return counts ? order.checkout().couponCode() : null;
+    }
+
+    public sealed interface Outcome {
+
+        record Placed(Order successor) implements Outcome {}
+
+        record OutOfStock(ProductId wine, int available) implements Outcome {}
+
+        record NotPossible(Order order, String detail) implements Outcome {}
+    }
+}

@@ -1,0 +1,131 @@
+package com.winemall.order.orders.core.rules;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.OrderLine;
+import com.winemall.contracts.ProductId;
+import com.winemall.contracts.WhenOutOfStock;
+import com.winemall.order.orders.core.fulfilment.Fulfilment;
+import com.winemall.order.orders.core.order.Checkout;
+import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.core.order.OrderOrigin;
+import com.winemall.order.orders.core.order.OrderState;
+import com.winemall.order.orders.core.order.Placement;
+import com.winemall.order.orders.core.pricing.LineItem;
+import com.winemall.order.orders.core.pricing.LineSplit;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Sends free replacements, for example after breakage in transit. A replacement is a separate
+/// order that goes through the saga and fulfilment like any other. The payment stays with the
+/// original order, so refunds and returns apply to that one.
+///
+/// Not thread-safe. Use it only in the transaction that holds the order lock.
+public record ReplacementRules(Order order, OrderBatch batch) {
+
+    /// Places the replacement. It goes to the same address or store as this order.
+    ///
+    /// @param unclaimed the units of each wine that no order, backorder or sale claims, as far as
+    ///   they are known
+    public Outcome place(List<OrderLine> lines, Order.Staff by, Map<ProductId, Integer> unclaimed) {
+        if (order.replaces() != null) {
+            return new Outcome.NotPossible(
+                    order,
+                    "This order is a replacement. Replace the bottles of the first order again");
+        }
+        if (!order.status().hasLeft()) {
+            return new Outcome.NotPossible(
+                    order, "The order is " + order.status() + ", and has not left the shop");
+        }
+        if (order.hold() != null || order.isRefunded()) {
+            return new Outcome.NotPossible(
+                    order, "The shop does not have the money of this order, or may lose it");
+        }
+        var spokenFor =
+                Stream.concat(unsent(), new WithdrawalRules(order, batch).announced().stream())
+                        .toList();
+        var split =
+                LineSplit.of(order.lines(), lines).filter(it -> it.keeps(spokenFor)).orElse(null);
+        if (split == null) {
+            return new Outcome.NotPossible(
+                    order,
+                    "The order does not have that many bottles that are neither being given back nor being replaced");
+        }
+        for (var line : split.removedUnits()) {
+            var units = unclaimed.get(line.productId());
+            if (units != null && units < line.quantity()) {
+                return new Outcome.OutOfStock(line.productId(), units);
+            }
+        }
+        var replacement = replacement(split.removedUnits(), by);
+        batch.place(replacement);
+        return new Outcome.Placed(replacement);
+    }
+
+    private Order replacement(List<OrderLine> units, Order.Staff by) {
+        var lines =
+                units.stream()
+                        .map(it -> LineItem.agreed(it.productId(), it.quantity(), 0))
+                        .toList();
+        var times = batch.settings.times();
+
+        var state =
+                OrderState.pending(
+                        lines, new Checkout(null, null, null, null, by), times, batch.now);
+        state.fulfilment = destination();
+        state.replaces = order.id();
+
+        var terms = new Placement.Terms(OrderOrigin.STAFF, WhenOutOfStock.CANCEL, null, null, 0);
+        var id = new OrderId(batch.ids.get());
+        return new Order(Placement.of(id, order.customerId(), terms, times, batch.now), state);
+    }
+
+    /// If the order's store was removed, the first open one takes its place.
+    private @Nullable Fulfilment destination() {
+        var id = order.handover().storeId();
+        if (id == null) {
+            return order.fulfilment();
+        }
+        var shop = batch.settings.fulfilment();
+        return shop.store(id)
+                .or(() -> shop.store(null))
+                .map(store -> Fulfilment.pickup(store.id()))
+                .orElse(null);
+    }
+
+    /// Returns whether this is a replacement that must not ship, because the original bottles were
+    /// refunded or the payment is disputed or charged back.
+    boolean isNoLongerPaidFor() {
+        var id = order.replaces();
+        if (id == null) {
+            return false;
+        }
+        var first = batch.otherOrders.of(Set.of(id)).iterator().next();
+        return !first.status().hasLeft()
+                || first.hold() != null
+                || first.isRefunded()
+                || LineSplit.of(first.lines(), unitsOf(order).toList()).isEmpty();
+    }
+
+    /// Returns the units of this order's replacements that have neither left the shop nor ended.
+    private Stream<OrderLine> unsent() {
+        return batch.replacements.of(Set.of(order.id())).stream()
+                .filter(it -> !it.status().isEnded() && !it.status().hasLeft())
+                .flatMap(ReplacementRules::unitsOf);
+    }
+
+    private static Stream<OrderLine> unitsOf(Order order) {
+        return order.linesLeft().stream().map(LineItem::toOrderLine);
+    }
+
+    public sealed interface Outcome {
+
+        record Placed(Order replacement) implements Outcome {}
+
+        record OutOfStock(ProductId wine, int available) implements Outcome {}
+
+        record NotPossible(Order order, String detail) implements Outcome {}
+    }
+}

@@ -1,0 +1,165 @@
+package com.winemall.order.orders.core.rules;
+
+import com.winemall.contracts.PricedLine;
+import com.winemall.contracts.order.OrderEvent;
+import com.winemall.contracts.order.OrderEvent.OrderCollected;
+import com.winemall.contracts.order.OrderEvent.OrderPaid;
+import com.winemall.contracts.order.OrderEvent.WithdrawalRequested;
+import com.winemall.contracts.order.Purchase;
+import com.winemall.order.orders.core.billing.Adjustment;
+import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.core.order.OrderStatus;
+import com.winemall.order.orders.core.payments.Payment;
+import com.winemall.order.orders.core.pricing.LineItem;
+import com.winemall.order.orders.core.refunds.RefundState;
+import com.winemall.order.orders.core.refunds.Withdrawal;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+
+/// Reconstructs the events that trigger an order's emails, in case they were lost. Nothing is
+/// changed or published.
+public record RepublishRules(Order order, OrderBatch batch) {
+
+    /// Returns the events, the oldest first.
+    public List<Republished> events() {
+        var payment = batch.payments.find(order);
+        if (payment == null) {
+            return List.of();
+        }
+        List<Republished> events = new ArrayList<>();
+        if (order.status().isPaid()) {
+            var paidAt = Objects.requireNonNullElse(payment.capturedAt(), payment.updatedAt());
+            events.add(new Republished("ORDER_PAID", paidAt, paid(payment, paidAt)));
+        }
+        addFulfilment(events);
+        addRefunds(events);
+        addWithdrawals(events);
+        events.sort(Comparator.comparing(Republished::at));
+        return events;
+    }
+
+    /// States the bill as it was paid.
+    private OrderPaid paid(Payment payment, Instant at) {
+        var bill =
+                batch.adjustments.of(order).stream()
+                        .filter(it -> it.amount() > 0 || it.requestedAt().isAfter(at))
+                        .min(Comparator.comparingLong(Adjustment::orderVersion))
+                        .map(Adjustment::before)
+                        .orElse(order.bill());
+        var lines =
+                bill.lines().stream()
+                        .filter(it -> it.quantity() > 0)
+                        .map(LineItem::priced)
+                        .toList();
+        var present = OrderEvents.paid(order, batch.settings).purchase();
+        return new OrderPaid(
+                order.id(),
+                order.version(),
+                order.customerId(),
+                lines.stream().mapToInt(PricedLine::quantity).sum(),
+                payment.amount(),
+                at,
+                new Purchase(
+                        lines,
+                        bill.discount(),
+                        OrderEvents.ifPositive(bill.deliveryCost()),
+                        present.storeName(),
+                        present.storeAddress(),
+                        present.toAddress(),
+                        present.termsVersion(),
+                        present.deliveryAddress(),
+                        present.replaces(),
+                        present.withdrawalDays(),
+                        order.conditions().vatIn(payment.amount())));
+    }
+
+    /// Only the present step is republished, because an earlier pick-up code or tracking number is
+    /// of no use.
+    private void addFulfilment(List<Republished> events) {
+        var at = order.updatedAt();
+        if (order.status() == OrderStatus.READY) {
+            var pickup = Objects.requireNonNull(order.handover().pickup());
+            var item = "ORDER_READY " + pickup.collectBy().getEpochSecond();
+            batch.settings
+                    .fulfilment()
+                    .store(pickup.storeId())
+                    .ifPresent(store ->
+                            events.add(
+                                    new Republished(
+                                            item, at, OrderEvents.ready(order, store, false))));
+        } else if (order.status() == OrderStatus.SHIPPING) {
+            var shipment = Objects.requireNonNull(order.handover().shipment());
+            events.add(
+                    new Republished(
+                            "ORDER_SHIPPED " + shipment.trackingNumber(),
+                            at,
+                            OrderEvents.shipped(order, shipment, false)));
+        } else if (order.status() == OrderStatus.COLLECTED) {
+            var collectedAt = Objects.requireNonNull(order.handover().receivedAt());
+            events.add(
+                    new Republished(
+                            "ORDER_COLLECTED",
+                            collectedAt,
+                            new OrderCollected(
+                                    order.id(), order.version(), order.customerId(), collectedAt)));
+        }
+    }
+
+    /// Refunds of equal amounts are numbered. The timeline deduplicates refunds by version, so each
+    /// takes its adjustment's version, which no refund event has used.
+    private void addRefunds(List<Republished> events) {
+        var rules = new RefundRules(order, batch);
+        Map<Long, Integer> counts = new HashMap<>();
+        for (var refund : batch.refunds.of(order)) {
+            if (refund.state() == RefundState.REFUNDED || refund.state() == RefundState.SETTLED) {
+                int number = counts.merge(refund.amount(), 1, Integer::sum);
+                var adjustment = rules.adjustmentOf(refund);
+                long version = adjustment == null ? order.version() : adjustment.orderVersion();
+                events.add(
+                        new Republished(
+                                "ORDER_REFUNDED " + refund.amount() + " " + number,
+                                refund.since(),
+                                OrderEvents.refunded(
+                                        order,
+                                        version,
+                                        refund,
+                                        adjustment,
+                                        rules.isNothingKept())));
+            }
+        }
+    }
+
+    /// A withdrawal that was received in parts has several rows with the same time.
+    private void addWithdrawals(List<Republished> events) {
+        batch.withdrawals.of(order).stream()
+                .collect(Collectors.groupingBy(Withdrawal::requestedAt))
+                .forEach((at, parts) -> {
+                    var line =
+                            new WithdrawalRules(order, batch)
+                                    .lineOf(
+                                            parts.getFirst().productId(),
+                                            parts.stream().mapToInt(Withdrawal::quantity).sum());
+                    events.add(
+                            new Republished(
+                                    "WITHDRAWAL_CONFIRMED " + at.toEpochMilli(),
+                                    at,
+                                    new WithdrawalRequested(
+                                            order.id(),
+                                            order.version(),
+                                            order.customerId(),
+                                            line,
+                                            at,
+                                            parts.getFirst().reason())));
+                });
+    }
+
+    /// @param item the name of the event's email in the audit's `due-mails` list
+    /// @param at the event time
+    public record Republished(String item, Instant at, OrderEvent event) {}
+}

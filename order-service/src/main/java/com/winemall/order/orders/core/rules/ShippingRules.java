@@ -1,0 +1,138 @@
+package com.winemall.order.orders.core.rules;
+
+import com.winemall.contracts.order.OrderEvent;
+import com.winemall.contracts.order.OrderEvent.DeliveryWithdrawn;
+import com.winemall.contracts.order.OrderEvent.OrderDelivered;
+import com.winemall.contracts.order.OrderEvent.ShipmentWithdrawn;
+import com.winemall.order.orders.core.fulfilment.Fulfilment;
+import com.winemall.order.orders.core.fulfilment.Shipment;
+import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.core.order.OrderStatus;
+import com.winemall.order.orders.core.rules.FulfilmentRules.Outcome;
+import java.util.Objects;
+
+/// Packs an order and records its shipment and delivery. Orders can share a box, so these steps go
+/// through [BoxRules].
+///
+/// Not thread-safe. Use it only in the transaction that holds the order lock.
+public record ShippingRules(Order order, OrderBatch batch) {
+
+    /// Records that the box has what the order says, and makes the address final, so that its label
+    /// can be printed. An order without an address can only be packed to confirm changed contents.
+    public Outcome pack() {
+        if (order.status().isInShop()
+                && order.hold() == null
+                && order.handover().contentsChangedAt() != null) {
+            order.handover().markContentsChecked();
+            if (order.fulfilment() == null || !canBeSent()) {
+                return new Outcome.Done(order);
+            }
+        }
+        if (!canBeSent()) {
+            return new Outcome.NotForDelivery(order);
+        }
+        if (order.status() != OrderStatus.PREPARING) {
+            return new Outcome.WrongStatus(order);
+        }
+        if (order.hold() != null) {
+            return new Outcome.OnHold(order.hold());
+        }
+        if (order.fulfilment() == null) {
+            return new Outcome.NoAddress();
+        }
+        if (order.handover().packedAt() == null) {
+            order.handover().setPacked(true);
+        }
+        return new Outcome.Done(order);
+    }
+
+    public Outcome unpack() {
+        if (order.status() != OrderStatus.PREPARING) {
+            return new Outcome.WrongStatus(order);
+        }
+        if (order.handover().packedAt() != null) {
+            order.handover().setPacked(false);
+        }
+        return new Outcome.Done(order);
+    }
+
+    /// Records the shipment. If the order is already on its way, this corrects the carrier and the
+    /// tracking numbers, or adds parcels.
+    public Outcome ship(Shipment shipment) {
+        if (!canBeSent()) {
+            return new Outcome.NotForDelivery(order);
+        }
+        boolean isOnItsWay = order.status() == OrderStatus.SHIPPING;
+        if (!isOnItsWay && order.status() != OrderStatus.PREPARING) {
+            return new Outcome.WrongStatus(order);
+        }
+        var obstacle = isOnItsWay ? null : new HoldRules(order, batch).whyNotGivenOut();
+        if (obstacle != null) {
+            return obstacle;
+        }
+        // The label may have been printed before the address was changed.
+        if (!isOnItsWay
+                && order.handover().addressChangedAt() != null
+                && order.handover().packedAt() == null) {
+            return new Outcome.AddressNotChecked();
+        }
+        var before = order.handover().shipment();
+        if (before != null && before.includes(shipment) && shipment.includes(before)) {
+            return new Outcome.Done(order);
+        }
+        if (order.isRefunded()) {
+            return new Outcome.Refunded();
+        }
+        order.handover().ship(shipment);
+        return done(
+                OrderEvents.shipped(order, shipment, before != null && !shipment.includes(before)));
+    }
+
+    /// Undoes a shipment that was recorded although the parcel did not leave the shop.
+    public Outcome withdrawShipment() {
+        if (order.status() != OrderStatus.SHIPPING) {
+            return new Outcome.WrongStatus(order);
+        }
+        if (order.isRefunded()) {
+            return new Outcome.Refunded();
+        }
+
+        order.handover().withdrawShipment();
+        return done(
+                new ShipmentWithdrawn(order.id(), order.version(), order.customerId(), batch.now));
+    }
+
+    public Outcome deliver() {
+        if (order.status() != OrderStatus.SHIPPING) {
+            return new Outcome.WrongStatus(order);
+        }
+        order.handover().deliver();
+        return done(new OrderDelivered(order.id(), order.version(), order.customerId(), batch.now));
+    }
+
+    /// Undoes [#deliver]. The return window stays open until the actual delivery is recorded.
+    Outcome withdrawDelivery() {
+        if (order.status() != OrderStatus.DELIVERED) {
+            return new Outcome.WrongStatus(order);
+        }
+        var receivedAt = Objects.requireNonNull(order.handover().receivedAt());
+        order.handover().withdrawDelivery();
+        // The parcel may still be in the shop, with units that were refunded since.
+        if (batch.adjustments.of(order).stream()
+                .anyMatch(
+                        it -> !it.removed().isEmpty() && !it.requestedAt().isBefore(receivedAt))) {
+            order.handover().markContentsChanged();
+        }
+        return done(
+                new DeliveryWithdrawn(order.id(), order.version(), order.customerId(), batch.now));
+    }
+
+    private boolean canBeSent() {
+        return batch.settings.fulfilment().canReachCustomerBy(order, Fulfilment.Type.DELIVERY);
+    }
+
+    private Outcome done(OrderEvent event) {
+        batch.publish(event);
+        return new Outcome.Done(order);
+    }
+}

@@ -1,0 +1,264 @@
+package com.winemall.order.orders.core.rules;
+
+import com.winemall.contracts.OrderLine;
+import com.winemall.contracts.PricedLine;
+import com.winemall.contracts.ProductId;
+import com.winemall.contracts.ReturnReason;
+import com.winemall.contracts.order.OrderEvent.WithdrawalEnded;
+import com.winemall.contracts.order.OrderEvent.WithdrawalRequested;
+import com.winemall.order.orders.core.billing.AdjustOrder;
+import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.core.refunds.Withdrawal;
+import com.winemall.order.orders.core.refunds.Withdrawal.Receipt;
+import com.winemall.order.orders.core.refunds.Withdrawal.Status;
+import com.winemall.order.orders.core.refunds.WithdrawalPeriod;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/// The rules for returns. The customer requests a return and is refunded when staff receive the
+/// bottles, or earlier if staff choose. Either way, each bottle is refunded and restocked only
+/// once.
+///
+/// Not thread-safe. Use it only in the transaction that holds the order lock.
+public record WithdrawalRules(Order order, OrderBatch batch) {
+
+    public Outcome request(ProductId product, int quantity, ReturnReason reason) {
+        if (order.replaces() != null) {
+            return new Outcome.NotPossible(
+                    "This order is a replacement. Give the wine back under the order that it replaces");
+        }
+        var period = WithdrawalPeriod.of(order, batch.settings.law(), batch.closedDays());
+        if (!period.includes(batch.now)) {
+            return new Outcome.NotPossible(
+                    period.end() == null
+                            ? "The order is " + order.status()
+                            : "Wine of this order could be given back until " + period.end());
+        }
+        var line =
+                order.lines().stream()
+                        .filter(it ->
+                                it.productId().equals(product)
+                                        && it.quantity() >= announcedOf(product) + quantity)
+                        .findFirst();
+        if (line.isEmpty()) {
+            return new Outcome.NotPossible("The order does not have that many bottles");
+        }
+        order.revision().touch();
+        batch.publish(
+                new WithdrawalRequested(
+                        order.id(),
+                        order.version(),
+                        order.customerId(),
+                        lineOf(product, quantity),
+                        batch.now,
+                        reason));
+        return done(
+                Withdrawal.requested(
+                        batch.ids.get(),
+                        order.id(),
+                        line.get().priced(),
+                        quantity,
+                        reason,
+                        batch.now));
+    }
+
+    /// Records received bottles and refunds them, unless they were refunded in advance. The rest of
+    /// the return stays open. Idempotent.
+    public Outcome receive(UUID id, Receipt receipt) {
+        var withdrawal = get(id);
+        int quantity = Objects.requireNonNullElse(receipt.quantity(), withdrawal.quantity());
+        var reason = Objects.requireNonNullElse(receipt.reason(), withdrawal.reason());
+        if (!withdrawal.awaitsBottles()) {
+            boolean isRepeated =
+                    withdrawal.status() == Status.REFUNDED
+                            && quantity == withdrawal.quantity()
+                            && reason == withdrawal.reason()
+                            && receipt.deduction() == withdrawal.deduction();
+            return isRepeated ? new Outcome.Done(withdrawal) : alreadySettled(withdrawal);
+        }
+        if (quantity > withdrawal.quantity()) {
+            return new Outcome.NotPossible(
+                    "Only " + withdrawal.quantity() + " were announced in this request");
+        }
+        // Staff have withdrawn the order's shipment since the customer announced the return.
+        if (!order.status().hasLeft()) {
+            return new Outcome.NotPossible("The order has not left the shop");
+        }
+        if (withdrawal.refundedInAdvance()
+                && reason.isShopsFault() != withdrawal.reason().isShopsFault()) {
+            return new Outcome.NotPossible(
+                    "These bottles were refunded in advance, so whose fault it was cannot be changed");
+        }
+        var units = new OrderLine(withdrawal.productId(), quantity);
+        var obstacle =
+                withdrawal.refundedInAdvance()
+                        ? restock(units, receipt)
+                        : refund(units, reason, receipt);
+        return obstacle.isPresent()
+                ? new Outcome.NotPossible(obstacle.get())
+                : done(
+                        splitOff(withdrawal, quantity)
+                                .corrected(reason)
+                                .refunded(false, receipt.deduction(), batch.now));
+    }
+
+    /// @return why the receipt is refused
+    private Optional<String> restock(OrderLine units, Receipt receipt) {
+        if (receipt.deduction() > 0) {
+            return Optional.of(
+                    "These bottles were refunded in advance, so nothing can be deducted");
+        }
+        if (receipt.restock()) {
+            new AdjustmentRules(order, batch).restock(units);
+        }
+        return Optional.empty();
+    }
+
+    /// @return why the receipt is refused
+    private Optional<String> refund(OrderLine units, ReturnReason reason, Receipt receipt) {
+        return switch (new AdjustmentRules(order, batch).refundReturned(units, reason, receipt)) {
+            case AdjustOrder.Outcome.Adjusted _, AdjustOrder.Outcome.Settled _ -> Optional.empty();
+            case AdjustOrder.Outcome.NotPossible(_, var detail) -> Optional.of(detail);
+            case AdjustOrder.Outcome.TooMuch(var detail) -> Optional.of(detail);
+        };
+    }
+
+    /// Ends a request without a refund, because its customer keeps the bottles.
+    public Outcome end(UUID id) {
+        return endAndTell(get(id), false, null);
+    }
+
+    /// Ends a request without a refund, because staff cannot take the bottles back.
+    ///
+    /// @param message the reason, for the customer
+    public Outcome refuse(UUID id, @Nullable String message) {
+        return endAndTell(get(id), true, message);
+    }
+
+    private Outcome endAndTell(Withdrawal withdrawal, boolean isRefused, @Nullable String message) {
+        // Only staff can waive the return of bottles refunded in advance. The refund stands.
+        if (isRefused && withdrawal.refundedInAdvance()) {
+            return done(withdrawal.ended(batch.now));
+        }
+        if (withdrawal.status() != Status.REQUESTED) {
+            return withdrawal.status() == Status.ENDED
+                    ? new Outcome.Done(withdrawal)
+                    : alreadySettled(withdrawal);
+        }
+        order.revision().touch();
+        batch.publish(
+                new WithdrawalEnded(
+                        order.id(),
+                        order.version(),
+                        order.customerId(),
+                        lineOf(withdrawal.productId(), withdrawal.quantity()),
+                        isRefused,
+                        message,
+                        batch.now));
+        return done(withdrawal.ended(batch.now));
+    }
+
+    PricedLine lineOf(ProductId product, int quantity) {
+        return order.bill().lineOf(product).withUnits(quantity).priced();
+    }
+
+    /// Returns the unrefunded units in open return requests.
+    List<OrderLine> announced() {
+        return requested().stream().map(Withdrawal::units).toList();
+    }
+
+    /// Returns the parts of the open requests that a refund of these units settles. The oldest
+    /// requests are settled first.
+    ///
+    /// @param units one line for each wine
+    List<Withdrawal> announcedAmong(List<OrderLine> units) {
+        List<Withdrawal> parts = new ArrayList<>();
+        for (var line : units) {
+            int left = line.quantity();
+            for (var withdrawal : requested()) {
+                if (left > 0 && withdrawal.productId().equals(line.productId())) {
+                    parts.add(
+                            withdrawal.part(
+                                    withdrawal.id(), Math.min(left, withdrawal.quantity())));
+                    left -= parts.getLast().quantity();
+                }
+            }
+        }
+        return parts;
+    }
+
+    private int announcedOf(ProductId product) {
+        return announced().stream()
+                .filter(it -> it.productId().equals(product))
+                .mapToInt(OrderLine::quantity)
+                .sum();
+    }
+
+    /// Records that announced units were refunded in another way than by their receipt.
+    ///
+    /// @param parts the result of [#announcedAmong]
+    /// @param found the reason that staff have found; null keeps the customer's
+    /// @param inAdvance whether staff still expect the bottles
+    void refunded(List<Withdrawal> parts, @Nullable ReturnReason found, boolean inAdvance) {
+        for (var part : parts) {
+            batch.withdrawals.put(
+                    splitOff(get(part.id()), part.quantity())
+                            .corrected(found)
+                            .refunded(inAdvance, 0, batch.now));
+        }
+    }
+
+    /// Settles the withdrawals of an order that was cancelled and refunded after staff had
+    /// withdrawn its shipment. Its bottles never left, so none can come back.
+    void orderEnded() {
+        all().stream()
+                .filter(Withdrawal::awaitsBottles)
+                .forEach(it -> batch.withdrawals.put(it.refunded(false, 0, batch.now)));
+    }
+
+    /// Returns a part of a withdrawal under its id, and stores the other units under a new one.
+    private Withdrawal splitOff(Withdrawal withdrawal, int units) {
+        if (units < withdrawal.quantity()) {
+            batch.withdrawals.put(withdrawal.part(batch.ids.get(), withdrawal.quantity() - units));
+        }
+        return withdrawal.part(withdrawal.id(), units);
+    }
+
+    List<Withdrawal> requested() {
+        return all().stream().filter(it -> it.status() == Status.REQUESTED).toList();
+    }
+
+    /// An order that was never shipped or collected has no withdrawals, so the query is skipped.
+    private List<Withdrawal> all() {
+        return order.status().hasLeft() || !order.handover().withdrawnNumbers().isEmpty()
+                ? batch.withdrawals.of(order)
+                : List.of();
+    }
+
+    private Withdrawal get(UUID id) {
+        return batch.withdrawals.of(order).stream()
+                .filter(it -> it.id().equals(id))
+                .findAny()
+                .orElseThrow(
+                        () -> new IllegalStateException(order.id() + " has no withdrawal " + id));
+    }
+
+    private Outcome done(Withdrawal changed) {
+        return new Outcome.Done(batch.withdrawals.put(changed));
+    }
+
+    private static Outcome alreadySettled(Withdrawal withdrawal) {
+        return new Outcome.NotPossible("The request is " + withdrawal.status());
+    }
+
+    public sealed interface Outcome {
+
+        record Done(Withdrawal withdrawal) implements Outcome {}
+
+        record NotPossible(String detail) implements Outcome {}
+    }
+}

@@ -1,0 +1,140 @@
+package com.winemall.order.orders.core.rules;
+
+import static com.winemall.order.orders.core.StoredOrder.ID;
+import static com.winemall.order.orders.core.StoredOrder.anOrder;
+import static com.winemall.order.orders.core.StoredOrder.day;
+import static com.winemall.order.orders.core.StoredOrder.dispute;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.winemall.contracts.CancelReason;
+import com.winemall.contracts.order.OrderEvent.OrderReady;
+import com.winemall.contracts.product.ProductCommand.ExtendHold;
+import com.winemall.contracts.reply.ExtensionReply.HoldExtended;
+import com.winemall.order.orders.core.StoredOrder;
+import com.winemall.order.orders.core.fulfilment.ClosedDays;
+import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.core.order.OrderStatus;
+import com.winemall.order.orders.core.provider.PaymentProvider.DisputeStatus;
+import com.winemall.order.orders.core.rules.ExtensionRules.Outcome;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class DeadlineRulesTest {
+
+    /// It can be collected until day 14.
+    private final StoredOrder it = ready(anOrder().paid());
+
+    @Test
+    void a_holiday_moves_the_deadline_of_a_pickup_once_and_the_customer_is_told() {
+        skip(it.closed(10, 20));
+
+        assertThat(it.event(OrderReady.class))
+                .extracting(OrderReady::collectBy, OrderReady::extended)
+                .containsExactly(day(24), true);
+        skip(it).assertUnchanged();
+        assertThat(it.due().order.reason()).isEqualTo(CancelReason.OVERDUE);
+        assertThat(it.now).isEqualTo(day(24));
+    }
+
+    @Test
+    void a_pickup_that_is_due_during_a_holiday_is_not_cancelled() {
+        assertThat(it.closed(10, 20).due().order)
+                .extracting(Order::status, Order::dueAt)
+                .containsExactly(OrderStatus.READY, day(24));
+    }
+
+    @Test
+    void a_holiday_that_is_made_longer_adds_only_its_further_days() {
+        skip(it.closed(10, 20));
+
+        it.closedDays = ClosedDays.NONE;
+        skip(it.closed(10, 12).closed(12, 23));
+
+        assertThat(it.order.dueAt()).isEqualTo(day(27));
+    }
+
+    @Test
+    void a_holiday_after_the_deadline_does_not_move_it() {
+        assertThat(it.closed(15, 20).then(LockedOrder::handleDue).order.reason())
+                .isEqualTo(CancelReason.OVERDUE);
+    }
+
+    @Test
+    void the_time_to_collect_an_order_that_is_made_ready_during_a_holiday_begins_after_it() {
+        var later = ready(anOrder().paid().closed(1, 5).at(day(3)));
+
+        assertThat(later.event(OrderReady.class).collectBy()).isEqualTo(day(19));
+        skip(later).assertUnchanged();
+    }
+
+    @Test
+    void an_order_on_hold_is_not_cancelled_and_can_be_collected_for_the_whole_time_afterwards() {
+        it.disputed(dispute(DisputeStatus.OPEN)).due();
+        assertThat(it.order)
+                .extracting(Order::status, Order::dueAt)
+                .containsExactly(OrderStatus.READY, null);
+
+        it.at(day(40)).disputed(dispute(DisputeStatus.CLOSED));
+
+        assertThat(it.event(OrderReady.class).collectBy())
+                .isEqualTo(day(54))
+                .isEqualTo(it.order.dueAt());
+    }
+
+    @Test
+    void an_order_whose_money_was_charged_back_ends_at_its_deadline() {
+        it.disputed(dispute(DisputeStatus.OPEN)).due().disputed(dispute(DisputeStatus.LOST));
+
+        assertThat(it.due().order.status()).isEqualTo(OrderStatus.CANCELLED);
+    }
+
+    @Test
+    void a_holiday_moves_a_long_time_to_pay_and_not_a_short_one() {
+        var present = skip(anOrder().accepted().closed(0, 5));
+        var away = anOrder().accepted();
+        extend(away, day(2));
+        holdIsExtended(away);
+
+        skip(away.closed(1, 5));
+
+        assertThat(present.batch.commands()).isEmpty();
+        assertThat(away.batch.commands())
+                .extracting(ExtendHold::despiteQueue)
+                .containsExactly(true);
+        assertThat(holdIsExtended(away).order.paymentDueAt()).isEqualTo(day(6));
+    }
+
+    @Test
+    void staff_give_more_time_and_never_less() {
+        assertThat(extend(it, day(30))).isInstanceOf(Outcome.Extended.class);
+        assertThat(it.event(OrderReady.class).collectBy())
+                .isEqualTo(day(30))
+                .isEqualTo(it.order.dueAt());
+
+        assertThat(extend(it, day(30))).isInstanceOf(Outcome.Extended.class);
+        it.assertUnchanged();
+        assertThat(List.of(extend(it, day(29)), extend(it, day(91))))
+                .hasOnlyElementsOfType(Outcome.OutOfRange.class);
+        assertThat(extend(anOrder().paid(), day(30))).isInstanceOf(Outcome.WrongStatus.class);
+    }
+
+    private static StoredOrder ready(StoredOrder paid) {
+        return paid.then(locked -> locked.pickup().ready(null, "012345"));
+    }
+
+    private static StoredOrder skip(StoredOrder order) {
+        return order.then(locked -> locked.deadlines().skipClosedDays());
+    }
+
+    private static Outcome extend(StoredOrder order, Instant later) {
+        return order.change(locked -> locked.deadlines().extendTo(later));
+    }
+
+    private static StoredOrder holdIsExtended(StoredOrder order) {
+        var asked = order.batch.commands().getFirst();
+        return order.then(locked ->
+                locked.extension()
+                        .answered(new HoldExtended(asked.commandId(), ID, asked.until())));
+    }
+}

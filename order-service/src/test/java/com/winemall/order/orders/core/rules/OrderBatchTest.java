@@ -1,0 +1,74 @@
+package com.winemall.order.orders.core.rules;
+
+import static com.winemall.order.orders.core.StoredOrder.BAROLO;
+import static com.winemall.order.orders.core.StoredOrder.BY_STAFF;
+import static com.winemall.order.orders.core.StoredOrder.ID;
+import static com.winemall.order.orders.core.StoredOrder.NOON;
+import static com.winemall.order.orders.core.StoredOrder.TO_ADDRESS;
+import static com.winemall.order.orders.core.StoredOrder.day;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.winemall.contracts.PaymentMethod;
+import com.winemall.contracts.order.OrderEvent.OrderReduced;
+import com.winemall.contracts.order.OrderEvent.OrderUpdated;
+import com.winemall.contracts.order.OrderEvent.PaymentRequestRevised;
+import com.winemall.contracts.reply.ExtensionReply.HoldExtended;
+import com.winemall.order.orders.core.StoredOrder;
+import com.winemall.order.orders.core.provider.PaymentProvider;
+import com.winemall.order.orders.core.provider.PaymentProvider.Captured;
+import org.junit.jupiter.api.Test;
+
+class OrderBatchTest {
+
+    private final StoredOrder stored = StoredOrder.anOrder(TO_ADDRESS);
+
+    @Test
+    void an_ordinary_purchase_needs_no_further_message() {
+        assertThat(stored.accepted().batch.updates()).isEmpty();
+        assertThat(stored.paying().batch.updates()).isEmpty();
+        assertThat(stored.answered(new PaymentProvider.Authorized("pay_1")).batch.updates())
+                .isEmpty();
+        assertThat(stored.committed().batch.updates()).isEmpty();
+        assertThat(stored.answered(new Captured()).batch.updates()).isEmpty();
+    }
+
+    @Test
+    void a_change_without_an_event_is_reported_as_an_update() {
+        stored.paid().then(it -> it.box().pack());
+
+        assertThat(stored.batch.updates())
+                .containsExactly(new OrderUpdated(ID, stored.order.version(), NOON));
+        assertThat(stored.then(it -> it.box().pack()).batch.updates()).isEmpty();
+    }
+
+    @Test
+    void a_customer_with_minutes_to_pay_online_gets_no_new_request() {
+        stored.accepted().cancel(BY_STAFF, BAROLO, 1);
+
+        assertThat(stored.batch.events()).hasExactlyElementsOfTypes(OrderReduced.class);
+    }
+
+    @Test
+    void a_customer_with_days_to_pay_online_is_told_the_new_amount() {
+        stored.accepted().then(it -> it.deadlines().extendTo(day(2)));
+        var command = stored.batch.commands().getLast();
+        stored.then(it ->
+                it.extension()
+                        .answered(new HoldExtended(command.commandId(), ID, command.until())));
+
+        stored.cancel(BY_STAFF, BAROLO, 1);
+
+        assertThat(stored.batch.events().getLast())
+                .isEqualTo(
+                        new PaymentRequestRevised(
+                                ID,
+                                stored.order.version(),
+                                StoredOrder.CUSTOMER,
+                                PaymentMethod.PROVIDER,
+                                stored.order.total(),
+                                day(2),
+                                null,
+                                null,
+                                NOON));
+    }
+}

@@ -1,0 +1,307 @@
+package com.winemall.order.orders.core.rules;
+
+import static com.winemall.order.orders.core.StoredOrder.CARD;
+import static com.winemall.order.orders.core.StoredOrder.CUSTOMER;
+import static com.winemall.order.orders.core.StoredOrder.DUE;
+import static com.winemall.order.orders.core.StoredOrder.ID;
+import static com.winemall.order.orders.core.StoredOrder.NOON;
+import static com.winemall.order.orders.core.StoredOrder.SEOUL;
+import static com.winemall.order.orders.core.StoredOrder.STORE;
+import static com.winemall.order.orders.core.StoredOrder.TOTAL;
+import static com.winemall.order.orders.core.StoredOrder.WON;
+import static com.winemall.order.orders.core.StoredOrder.anOrder;
+import static com.winemall.order.orders.core.StoredOrder.canceled;
+import static com.winemall.order.orders.core.StoredOrder.completed;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import com.winemall.contracts.CancelReason;
+import com.winemall.contracts.order.OrderEvent.OrderCancelRequested;
+import com.winemall.contracts.order.OrderEvent.OrderPaid;
+import com.winemall.contracts.order.OrderEvent.PaymentAuthorized;
+import com.winemall.contracts.order.OrderEvent.PaymentPageOpened;
+import com.winemall.contracts.order.OrderEvent.PaymentTimedOut;
+import com.winemall.contracts.order.Purchase;
+import com.winemall.contracts.outcome.OrderOutcome.OrderStockCommitted;
+import com.winemall.order.orders.core.StoredOrder;
+import com.winemall.order.orders.core.fulfilment.Fulfilment;
+import com.winemall.order.orders.core.order.FulfilmentSettings;
+import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.core.order.OrderStatus;
+import com.winemall.order.orders.core.payments.PayOrder.Outcome;
+import com.winemall.order.orders.core.payments.Payment;
+import com.winemall.order.orders.core.payments.PaymentStatus;
+import com.winemall.order.orders.core.provider.PaymentProvider.ActionRequired;
+import com.winemall.order.orders.core.provider.PaymentProvider.Answer;
+import com.winemall.order.orders.core.provider.PaymentProvider.Authorized;
+import com.winemall.order.orders.core.provider.PaymentProvider.CaptureRefused;
+import com.winemall.order.orders.core.provider.PaymentProvider.Captured;
+import com.winemall.order.orders.core.provider.PaymentProvider.Charged;
+import com.winemall.order.orders.core.provider.PaymentProvider.Declined;
+import com.winemall.order.orders.core.provider.PaymentProvider.Intent;
+import com.winemall.order.orders.core.provider.PaymentProvider.Money;
+import com.winemall.order.orders.core.provider.PaymentProvider.NotDone;
+import com.winemall.order.orders.core.provider.PaymentProvider.RefundDue;
+import com.winemall.order.orders.core.provider.PaymentProvider.Rejected;
+import com.winemall.order.orders.core.provider.PaymentProvider.Released;
+import com.winemall.order.orders.core.provider.PaymentProvider.Unknown;
+import com.winemall.order.orders.core.refunds.Refund;
+import com.winemall.settings.Tariff;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class PaymentRulesTest {
+
+    @Test
+    void no_more_is_charged_than_the_customer_was_shown() {
+        var it = anOrder().accepted();
+        long total = it.order.total();
+
+        it.then(locked -> locked.payment().start(StoredOrder.CARD, total - 1)).assertUnchanged();
+        assertThat(PaymentRules.totalRose(it.order, total - 1))
+                .containsInstanceOf(Outcome.TotalRose.class);
+        assertThat(PaymentRules.totalRose(it.order, total)).isEmpty();
+
+        var payment = it.change(locked -> locked.payment().start(StoredOrder.CARD, total + 1));
+        assertThat(payment.orElseThrow().amount()).isEqualTo(total);
+    }
+
+    @Test
+    void money_is_captured_only_after_the_stock_is_committed() {
+        var it = anOrder(Fulfilment.pickup(STORE.id())).authorized();
+        assertThat(it.batch.events()).containsExactly(new PaymentAuthorized(ID, 4, NOON));
+        assertThat(it.batch.paymentCalls()).isEmpty();
+
+        assertThat(it.committed().batch.paymentCalls())
+                .extracting(Payment::status)
+                .containsExactly(PaymentStatus.CAPTURING);
+        assertThat(it.order.dueAt()).isNull();
+        it.committed().assertUnchanged();
+        assertThat(it.after(new OrderStockCommitted(ID, 6, CUSTOMER)).batch.paymentCalls())
+                .isEmpty();
+
+        var purchase =
+                new Purchase(
+                        completed(2, 0, 0).lines(),
+                        1_000,
+                        null,
+                        SEOUL,
+                        SEOUL,
+                        false,
+                        null,
+                        null,
+                        null,
+                        7,
+                        null);
+        assertThat(it.answered(new Captured()).batch.events())
+                .containsExactly(new OrderPaid(ID, 5, CUSTOMER, 3, TOTAL, NOON, purchase));
+        assertThat(it.batch.paid()).containsExactly(it.order);
+        assertThat(it.order.hold()).isNull();
+    }
+
+    @Test
+    void a_checkout_sets_the_address_and_the_terms_and_tells_that_the_customer_is_paying() {
+        var it = anOrder().accepted();
+        it.fulfilment =
+                new FulfilmentSettings(
+                        false, true, Duration.ZERO, List.of(), Tariff.flat(3_000, null, List.of()));
+
+        var refusal =
+                it.change(order -> order.payment().checkOut(StoredOrder.TO_ADDRESS, "v1", 18));
+
+        assertThat(refusal).isEmpty();
+        assertThat(it.order.status()).isEqualTo(OrderStatus.NOTPAYED);
+        assertThat(it.order.total()).isEqualTo(TOTAL + 3_000);
+        assertThat(it.order.checkout().termsVersion()).isEqualTo("v1");
+        assertThat(it.batch.events()).containsExactly(new PaymentPageOpened(ID, 3, NOON, DUE));
+    }
+
+    @Test
+    void the_first_confirmation_of_age_stays_with_the_order() {
+        var it = anOrder().accepted();
+        var pickup = Fulfilment.pickup(STORE.id());
+
+        it.change(order -> order.payment().checkOut(pickup, null, 18));
+        it.change(order -> order.payment().checkOut(null, "v1", null));
+        it.change(order -> order.payment().checkOut(null, null, 21));
+
+        assertThat(it.order.checkout().confirmedAge()).isEqualTo(18);
+    }
+
+    @Test
+    void a_refused_checkout_changes_nothing() {
+        var late = anOrder().accepted().at(DUE);
+        var tooCheap = anOrder().after(completed(2, 79_901, 3_000));
+
+        for (var it : List.of(late, tooCheap, anOrder().paying())) {
+            var refusal =
+                    it.change(order ->
+                            order.payment().checkOut(Fulfilment.pickup(STORE.id()), "v1", 18));
+
+            assertThat(refusal).isPresent();
+            it.assertUnchanged();
+        }
+    }
+
+    @Test
+    void a_paid_delivery_tells_its_address_without_name_and_phone() {
+        var it = anOrder(StoredOrder.TO_ADDRESS).authorized().committed().answered(new Captured());
+
+        assertThat(it.batch.events())
+                .singleElement()
+                .extracting("purchase.deliveryAddress")
+                .isEqualTo("Seoul 04524");
+    }
+
+    @Test
+    void a_payment_cannot_begin_at_the_deadline_or_twice_or_before_the_saga_has_decided() {
+        var onlySent = anOrder().accepted();
+        onlySent.fulfilment =
+                new FulfilmentSettings(
+                        false, true, Duration.ZERO, List.of(), Tariff.flat(0, null, List.of()));
+
+        assertThat(refusal(anOrder().accepted().at(DUE))).isInstanceOf(Outcome.WindowClosed.class);
+        assertThat(refusal(anOrder().accepted().due())).isInstanceOf(Outcome.WindowClosed.class);
+        assertThat(refusal(anOrder().paying())).isInstanceOf(Outcome.NotPayable.class);
+        assertThat(refusal(anOrder())).isInstanceOf(Outcome.NotPayable.class);
+        assertThat(refusal(onlySent)).isInstanceOf(Outcome.AddressMissing.class);
+    }
+
+    @Test
+    void a_payment_that_began_in_time_counts_if_it_is_confirmed_after_the_deadline() {
+        var it = anOrder().accepted().at(DUE.minusMillis(1)).paying();
+
+        it.at(DUE.plusSeconds(5)).answered(new Charged("pay_1"));
+
+        var told = it.event(PaymentAuthorized.class);
+        assertThat(it.payment)
+                .extracting(Payment::reference, Payment::capturedAt)
+                .containsExactly("pay_1", it.now);
+        assertThat(it.due().batch.events()).as("until the saga reacts").containsExactly(told);
+    }
+
+    @Test
+    void money_charged_for_stock_that_is_lost_is_refunded() {
+        var it = anOrder().paying().answered(new Charged("pay_1"));
+
+        it.after(canceled(6, CancelReason.STOCK_LOST));
+
+        assertThat(it.batch.paymentCalls())
+                .extracting(Payment::status)
+                .containsExactly(PaymentStatus.RETURNING);
+        assertThat(it.answered(new RefundDue(TOTAL)).batch.refundCalls())
+                .extracting(Refund::id, Refund::amount)
+                .containsExactly(tuple(ID.value(), TOTAL));
+        assertThat(it.payment.status()).isEqualTo(PaymentStatus.RETURNED);
+    }
+
+    @Test
+    void a_failed_payment_may_be_tried_again_until_the_deadline() {
+        for (var failure :
+                List.<Answer>of(
+                        new Declined("no"),
+                        new Rejected("no"),
+                        new NotDone("no"),
+                        new ActionRequired(URI.create("/3ds")))) {
+            var it = anOrder().paying().at(DUE.minusMillis(1)).answered(failure);
+            assertThat(it.order)
+                    .extracting(Order::status, Order::dueAt)
+                    .containsExactly(OrderStatus.NOTPAYED, DUE);
+            assertThat(it.paying().payment.attempt()).isEqualTo(2);
+
+            assertThat(it.at(DUE).answered(failure).batch.events())
+                    .hasExactlyElementsOfTypes(PaymentTimedOut.class);
+            assertThat(it.payment.status()).isEqualTo(PaymentStatus.RETURNING);
+        }
+    }
+
+    @Test
+    void an_answer_to_an_earlier_attempt_changes_nothing() {
+        var it = anOrder().paying();
+        var first = it.payment;
+        it.answered(new Declined("no")).paying();
+
+        boolean isApplied =
+                it.change(locked -> locked.payment().applyAnswer(first, new Authorized("pay_1")));
+
+        assertThat(isApplied).isFalse();
+        it.assertUnchanged();
+        it.then(locked ->
+                assertThat(locked.payment().applyAnswer(it.payment, new Authorized(null)))
+                        .isTrue());
+    }
+
+    @Test
+    void a_provider_that_does_not_answer_is_asked_less_and_less_often() {
+        var it = anOrder().paying();
+
+        var delays =
+                Stream.generate(() -> it.answered(new Unknown("down")).payment.dueAt())
+                        .limit(5)
+                        .map(due -> Duration.between(NOON, due).toMillis());
+
+        assertThat(delays).containsExactly(500L, 1_000L, 2_000L, 4_000L, 5_000L);
+    }
+
+    @Test
+    void a_refused_capture_ends_the_order() {
+        var it = anOrder().authorized().committed().answered(new CaptureRefused("expired"));
+
+        assertThat(it.event(OrderCancelRequested.class).reason()).isEqualTo(CancelReason.OVERDUE);
+        assertThat(it.payment)
+                .extracting(Payment::status, Payment::lastError)
+                .containsExactly(PaymentStatus.RETURNING, "expired");
+    }
+
+    @Test
+    void a_free_order_begins_its_payment_at_once() {
+        var it = anOrder().after(completed(2, 80_000, 0));
+
+        assertThat(it.order.status()).isEqualTo(OrderStatus.PAYING);
+        assertThat(it.batch.paymentCalls()).extracting(Payment::amount).containsExactly(0L);
+    }
+
+    @Test
+    void a_charge_that_we_never_confirmed_goes_back_once_its_order_has_ended() {
+        var it = anOrder().accepted();
+        assertThat(report(it, Money.CAPTURED)).isTrue();
+        it.assertUnchanged();
+        assertThat(report(it.due(), Money.AUTHORIZED)).isTrue();
+        it.assertUnchanged();
+
+        assertThat(report(it, Money.CAPTURED)).isTrue();
+
+        assertThat(it.batch.paymentCalls())
+                .extracting(Payment::status, Payment::amount)
+                .containsExactly(tuple(PaymentStatus.RETURNING, TOTAL));
+    }
+
+    @Test
+    void a_charge_that_arrives_during_the_release_has_to_be_reported_again_and_goes_back_once() {
+        var it = anOrder().paying().answered(new Declined("no")).cancelled();
+        assertThat(report(it, Money.CAPTURED)).isFalse();
+        it.assertUnchanged();
+
+        assertThat(report(it.answered(new Released()), Money.CAPTURED)).isTrue();
+
+        assertThat(it.batch.paymentCalls())
+                .extracting(Payment::status)
+                .containsExactly(PaymentStatus.RETURNING);
+        assertThat(report(it.answered(new RefundDue(TOTAL)), Money.CAPTURED)).isTrue();
+        it.assertUnchanged();
+    }
+
+    private static boolean report(StoredOrder it, Money money) {
+        var intent = new Intent(money, 1, "pay_1", TOTAL, 0, WON, Map.of(), List.of());
+        return it.change(locked -> locked.payment().reported(intent));
+    }
+
+    private static Outcome refusal(StoredOrder it) {
+        it.then(locked -> locked.payment().start(CARD)).assertUnchanged();
+        return PaymentRules.refusal(it.order, it.fulfilment, it.now).orElseThrow();
+    }
+}

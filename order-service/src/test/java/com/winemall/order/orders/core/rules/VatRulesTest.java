@@ -1,0 +1,203 @@
+package com.winemall.order.orders.core.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.winemall.contracts.DeliveryPrice;
+import com.winemall.contracts.order.OrderEvent;
+import com.winemall.contracts.order.PurchaseVat;
+import com.winemall.order.orders.core.StoredOrder;
+import com.winemall.order.orders.core.billing.DestinationChange;
+import com.winemall.order.orders.core.fulfilment.Fulfilment;
+import com.winemall.order.orders.core.order.FulfilmentSettings;
+import com.winemall.order.orders.core.pricing.VatRate;
+import com.winemall.order.orders.core.rules.FulfilmentRules.Outcome;
+import com.winemall.settings.DeliveryZone;
+import com.winemall.settings.Tariff;
+import com.winemall.settings.Vat;
+import com.winemall.settings.ZoneVat;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/// The shop is in Korea, and has a rate of 10 %. Delivery costs the same everywhere.
+class VatRulesTest {
+
+    private static final VatRate OF_SHOP = new VatRate(null, BigDecimal.TEN, false);
+    private static final VatRate GERMAN = new VatRate("DE", BigDecimal.valueOf(19), false);
+    private static final ZoneVat EXPORT = new ZoneVat(ZoneVat.Kind.EXPORT, null);
+    private static final Fulfilment SEOUL = to("KR", "04524");
+    private static final Fulfilment BERLIN = to("DE", "10115");
+    private static final Fulfilment TOKYO = to("JP", "100-0001");
+    private static final Fulfilment PICKUP = Fulfilment.pickup(StoredOrder.STORE.id());
+
+    @Test
+    void the_customer_pays_the_same_everywhere_and_is_told_the_vat_of_the_destination() {
+        var paid =
+                Stream.of(SEOUL, BERLIN, TOKYO)
+                        .map(it -> unpaid(it).paid().event(OrderEvent.OrderPaid.class))
+                        .toList();
+
+        assertThat(paid).map(OrderEvent.OrderPaid::total).containsOnly(83_000L);
+        assertThat(paid)
+                .map(it -> it.purchase().vat())
+                .containsExactly(
+                        new PurchaseVat(BigDecimal.TEN, 7_545),
+                        new PurchaseVat(BigDecimal.valueOf(19), 13_252),
+                        new PurchaseVat(BigDecimal.ZERO, 0, true));
+    }
+
+    @Test
+    void an_unpaid_order_follows_its_destination_and_leaves_nothing_for_the_books() {
+        var it = unpaid(TOKYO);
+
+        assertThat(choose(it, BERLIN)).isEqualTo(GERMAN);
+        assertThat(it.batch.destinationChanges()).isEmpty();
+        assertThat(choose(it, PICKUP)).isEqualTo(OF_SHOP);
+        assertThat(it.batch.destinationChanges()).isEmpty();
+    }
+
+    @Test
+    void a_new_rate_applies_only_to_an_order_that_comes_from_another_zone() {
+        var atHome = unpaid(SEOUL);
+        var abroad = unpaid(BERLIN);
+        atHome.vat = new Vat(BigDecimal.valueOf(12));
+        atHome.fulfilment = sendingTo(zone("KR", null), zone("DE", rateOf(21)));
+        abroad.fulfilment = atHome.fulfilment;
+
+        assertThat(choose(abroad, to("DE", "80331"))).isEqualTo(GERMAN);
+        assertThat(choose(atHome, PICKUP)).isEqualTo(OF_SHOP);
+        assertThat(choose(atHome, BERLIN).percent()).isEqualByComparingTo("21");
+    }
+
+    @Test
+    void an_export_that_is_collected_has_vat_even_if_its_zone_is_gone() {
+        var it = unpaid(TOKYO);
+        it.fulfilment = sendingTo(zone("KR", null));
+
+        assertThat(choose(it, PICKUP)).isEqualTo(OF_SHOP);
+    }
+
+    @Test
+    void a_paid_order_that_goes_to_another_country_is_rebooked_at_its_price() {
+        var it = unpaid(SEOUL).paid();
+
+        redirect(it, BERLIN);
+
+        assertThat(it.order.conditions().vat()).isEqualTo(GERMAN);
+        assertThat(it.order.total()).isEqualTo(83_000);
+        assertThat(it.batch.destinationChanges())
+                .containsExactly(
+                        new DestinationChange(
+                                StoredOrder.ID,
+                                it.payment.capturedAt(),
+                                it.now,
+                                "KR",
+                                OF_SHOP,
+                                true));
+    }
+
+    @Test
+    void a_first_address_in_the_shops_country_is_noted_and_not_rebooked() {
+        var it = unpaid(null).paid();
+
+        redirect(it, SEOUL);
+
+        assertThat(it.batch.destinationChanges())
+                .map(DestinationChange::isRebooked)
+                .containsExactly(false);
+    }
+
+    @Test
+    void correcting_an_address_changes_no_vat_after_its_zone_has_changed_or_is_gone() {
+        var it = unpaid(BERLIN).paid();
+
+        it.fulfilment = sendingTo(zone("DE", null));
+        redirect(it, BERLIN.withNote("Ring twice"));
+        assertThat(it.batch.destinationChanges()).isEmpty();
+        it.fulfilment = sendingTo(zone("KR", null));
+        redirect(it, to("DE", "10117"));
+
+        assertThat(it.order.conditions().vat()).isEqualTo(GERMAN);
+        assertThat(it.batch.destinationChanges()).isEmpty();
+    }
+
+    @Test
+    void the_same_rate_is_rebooked_if_it_becomes_the_vat_of_another_country() {
+        var it = unpaid(BERLIN).paid();
+        it.vat = new Vat(BigDecimal.valueOf(19));
+        it.fulfilment = sendingTo(zone("DE", null));
+
+        redirect(it, to("DE", "80331"));
+
+        assertThat(it.batch.destinationChanges())
+                .map(DestinationChange::isRebooked)
+                .containsExactly(true);
+    }
+
+    @Test
+    void only_staff_move_a_paid_order_to_another_vat_within_its_country() {
+        var it = unpaid(SEOUL).paid();
+        var prices = List.of(new DeliveryPrice(null, 3_000));
+        var island = new DeliveryZone("Jeju", List.of("KR"), List.of("63"), prices, null, EXPORT);
+        it.fulfilment = sendingTo(zone("KR", null), island);
+        var jeju = to("KR", "63122");
+
+        Outcome nearby = it.change(order -> order.box().changeAddress(to("KR", "04525"), false));
+        Outcome refused = it.change(order -> order.box().changeAddress(jeju, false));
+
+        assertThat(nearby).isInstanceOf(Outcome.Done.class);
+        assertThat(refused).isEqualTo(new Outcome.CountryIsFixed());
+        assertThat(it.order.conditions().vat()).isEqualTo(OF_SHOP);
+        redirect(it, jeju);
+        assertThat(it.order.conditions().vat().isExport()).isTrue();
+    }
+
+    @Test
+    void an_erased_address_leaves_its_country() {
+        var it = unpaid(BERLIN).delivered();
+
+        it.then(LockedOrder::erasePersonalData).then(LockedOrder::erasePersonalData);
+
+        assertThat(it.order.fulfilment()).isNull();
+        assertThat(it.order.handover().country()).isEqualTo("DE");
+    }
+
+    private static StoredOrder unpaid(Fulfilment wanted) {
+        var it = StoredOrder.anOrder(wanted);
+        it.vat = new Vat(BigDecimal.TEN);
+        it.fulfilment = sendingTo(zone("KR", null), zone("DE", rateOf(19)), zone("JP", EXPORT));
+        return it.after(StoredOrder.completed(2, 0, wanted == null ? 0 : 3_000));
+    }
+
+    private static VatRate choose(StoredOrder order, Fulfilment wanted) {
+        Outcome outcome = order.change(it -> it.fulfilment().choose(wanted));
+        assertThat(outcome).isInstanceOf(Outcome.Done.class);
+        return order.order.conditions().vat();
+    }
+
+    private static void redirect(StoredOrder order, Fulfilment wanted) {
+        Outcome outcome = order.change(it -> it.box().changeAddress(wanted, true));
+        assertThat(outcome).isInstanceOf(Outcome.Done.class);
+    }
+
+    private static FulfilmentSettings sendingTo(DeliveryZone... zones) {
+        return new FulfilmentSettings(
+                true, true, Duration.ZERO, List.of(StoredOrder.STORE), new Tariff(List.of(zones)));
+    }
+
+    private static DeliveryZone zone(String country, ZoneVat vat) {
+        var prices = List.of(new DeliveryPrice(null, 3_000));
+        return new DeliveryZone(country, List.of(country), List.of(), prices, null, vat);
+    }
+
+    private static ZoneVat rateOf(int percent) {
+        return new ZoneVat(ZoneVat.Kind.OWN_RATE, BigDecimal.valueOf(percent));
+    }
+
+    private static Fulfilment to(String country, String postalCode) {
+        return Fulfilment.delivery(
+                new Fulfilment.Address("Kim", "010", postalCode, "1 Way", null, country));
+    }
+}

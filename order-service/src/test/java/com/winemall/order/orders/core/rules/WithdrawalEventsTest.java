@@ -1,0 +1,70 @@
+package com.winemall.order.orders.core.rules;
+
+import static com.winemall.order.orders.core.StoredOrder.ALMAVIVA;
+import static com.winemall.order.orders.core.StoredOrder.CUSTOMER;
+import static com.winemall.order.orders.core.StoredOrder.ID;
+import static com.winemall.order.orders.core.StoredOrder.NOON;
+import static com.winemall.order.orders.core.StoredOrder.anOrder;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.winemall.contracts.LocalizedText;
+import com.winemall.contracts.PricedLine;
+import com.winemall.contracts.ReturnReason;
+import com.winemall.contracts.order.OrderEvent.WithdrawalEnded;
+import com.winemall.contracts.order.OrderEvent.WithdrawalRequested;
+import com.winemall.order.orders.core.StoredOrder;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+/// Each step of a withdrawal has an event of a new version, from which the mail and the timeline
+/// are made.
+class WithdrawalEventsTest {
+
+    private static final PricedLine ONE_BOTTLE =
+            new PricedLine(ALMAVIVA, LocalizedText.of("Almaviva"), 30_000, 1);
+
+    private final StoredOrder stored = anOrder().delivered();
+    private final long version = stored.order.version();
+
+    @Test
+    void a_withdrawal_is_confirmed_and_so_is_its_refusal_once() {
+        var id = withdraw();
+        assertThat(stored.batch.events())
+                .containsExactly(
+                        new WithdrawalRequested(
+                                ID,
+                                version + 1,
+                                CUSTOMER,
+                                ONE_BOTTLE,
+                                NOON,
+                                ReturnReason.CHANGED_MIND));
+
+        stored.then(it -> it.withdrawals().refuse(id, "It was opened."));
+
+        assertThat(stored.batch.events())
+                .containsExactly(
+                        new WithdrawalEnded(
+                                ID,
+                                version + 2,
+                                CUSTOMER,
+                                ONE_BOTTLE,
+                                true,
+                                "It was opened.",
+                                NOON));
+        stored.then(it -> it.withdrawals().refuse(id, "It was opened.")).assertUnchanged();
+    }
+
+    @Test
+    void a_customer_who_keeps_the_wine_is_not_told_of_a_refusal() {
+        var id = withdraw();
+
+        stored.then(it -> it.withdrawals().end(id));
+
+        assertThat(stored.event(WithdrawalEnded.class).refused()).isFalse();
+    }
+
+    private UUID withdraw() {
+        stored.then(it -> it.withdrawals().request(ALMAVIVA, 1, ReturnReason.CHANGED_MIND));
+        return stored.batch.changedWithdrawals().getFirst().id();
+    }
+}

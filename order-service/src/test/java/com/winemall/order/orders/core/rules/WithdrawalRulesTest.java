@@ -1,0 +1,189 @@
+package com.winemall.order.orders.core.rules;
+
+import static com.winemall.order.orders.core.StoredOrder.ALMAVIVA;
+import static com.winemall.order.orders.core.StoredOrder.BAROLO;
+import static com.winemall.order.orders.core.StoredOrder.BY_CUSTOMER;
+import static com.winemall.order.orders.core.StoredOrder.LAW;
+import static com.winemall.order.orders.core.StoredOrder.PARCEL;
+import static com.winemall.order.orders.core.StoredOrder.TO_ADDRESS;
+import static com.winemall.order.orders.core.StoredOrder.anOrder;
+import static com.winemall.order.orders.core.StoredOrder.anOrderOf;
+import static com.winemall.order.orders.core.StoredOrder.barolo;
+import static com.winemall.order.orders.core.StoredOrder.day;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import com.winemall.contracts.OrderLine;
+import com.winemall.contracts.ReducedLine;
+import com.winemall.contracts.ReturnReason;
+import com.winemall.contracts.order.OrderEvent.OrderReduced;
+import com.winemall.contracts.order.OrderEvent.OrderRefunded;
+import com.winemall.order.orders.core.StoredOrder;
+import com.winemall.order.orders.core.billing.AdjustOrder;
+import com.winemall.order.orders.core.pricing.AmountFor;
+import com.winemall.order.orders.core.provider.PaymentProvider;
+import com.winemall.order.orders.core.refunds.Withdrawal;
+import com.winemall.order.orders.core.refunds.Withdrawal.Status;
+import com.winemall.order.orders.core.refunds.WithdrawalPeriod;
+import com.winemall.order.orders.core.rules.WithdrawalRules.Outcome;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+class WithdrawalRulesTest {
+
+    private final StoredOrder it = anOrderOf(TO_ADDRESS, 0, null, barolo(3, 100_000)).delivered();
+
+    @Test
+    void
+            a_bottle_that_the_office_has_refunded_and_restocked_is_not_refunded_or_restocked_by_its_receipt() {
+        var withdrawal = it.announce(BAROLO, 1);
+        it.refund(BAROLO, 1, true);
+        assertThat(it.event(OrderReduced.class).left())
+                .containsExactly(new ReducedLine(BAROLO, 2, 0));
+
+        assertThat(it.receive(withdrawal, null, 0, true)).isInstanceOf(Outcome.Done.class);
+
+        it.assertUnchanged();
+        assertThat(it.payment.refunded()).isEqualTo(100_000);
+    }
+
+    @Test
+    void a_bottle_that_was_refunded_in_advance_is_restocked_when_it_has_come_back() {
+        var withdrawal = it.announce(BAROLO, 1);
+        it.refund(BAROLO, 1, false);
+        assertThat(it.event(OrderReduced.class).left())
+                .containsExactly(new ReducedLine(BAROLO, 2, 1));
+        assertThat(it.withdrawals.get(withdrawal).awaitsBottles()).isTrue();
+
+        it.receive(withdrawal, null, 0, true);
+
+        assertThat(it.event(OrderReduced.class))
+                .extracting(OrderReduced::removed, OrderReduced::left)
+                .containsExactly(List.of(), List.of(new ReducedLine(BAROLO, 2, 0)));
+        assertThat(it.payment.refunded()).isEqualTo(100_000);
+        assertThat(it.withdrawals.get(withdrawal).awaitsBottles()).isFalse();
+    }
+
+    @Test
+    void only_staff_can_do_without_a_bottle_that_was_refunded_in_advance() {
+        var withdrawal = it.announce(BAROLO, 1);
+        it.refund(BAROLO, 1, false);
+
+        assertThat(it.receive(withdrawal, null, 1, true)).isInstanceOf(Outcome.NotPossible.class);
+        assertThat(end(withdrawal, false)).isInstanceOf(Outcome.NotPossible.class);
+        assertThat(end(withdrawal, true)).isInstanceOf(Outcome.Done.class);
+
+        assertThat(it.withdrawals.get(withdrawal))
+                .extracting(Withdrawal::status, Withdrawal::awaitsBottles)
+                .containsExactly(Status.REFUNDED, false);
+    }
+
+    @Test
+    void a_corked_bottle_can_be_refunded_beside_one_that_is_given_back() {
+        var withdrawal = it.announce(BAROLO, 2);
+
+        assertThat(refundOthers(2)).isInstanceOf(AdjustOrder.Outcome.TooMuch.class);
+        assertThat(refundOthers(1)).isInstanceOf(AdjustOrder.Outcome.Adjusted.class);
+        it.receive(withdrawal, null, 0, true);
+
+        assertThat(it.event(OrderReduced.class).left())
+                .containsExactly(new ReducedLine(BAROLO, 0, 1));
+        assertThat(it.payment.rest()).isZero();
+    }
+
+    @Test
+    void a_return_is_received_in_part_and_less_a_deduction_and_only_once() {
+        var withdrawal = it.announce(BAROLO, 2);
+
+        it.receive(withdrawal, 1, 53_000, false);
+
+        var refund = it.batch.refundCalls().getFirst();
+        assertThat(refund.amount()).isEqualTo(47_000);
+        assertThat(it.withdrawals.values())
+                .extracting(Withdrawal::quantity, Withdrawal::status, Withdrawal::deduction)
+                .containsExactly(
+                        tuple(1, Status.REFUNDED, 53_000L), tuple(1, Status.REQUESTED, 0L));
+        assertThat(it.receive(withdrawal, 1, 53_000, false)).isInstanceOf(Outcome.Done.class);
+        it.assertUnchanged();
+        assertThat(
+                        it.then(locked ->
+                                        locked.refunds()
+                                                .answered(refund, new PaymentProvider.Refunded()))
+                                .event(OrderRefunded.class)
+                                .deduction())
+                .isEqualTo(53_000);
+    }
+
+    @Test
+    void a_receipt_of_too_many_bottles_or_with_too_large_a_deduction_changes_nothing() {
+        var withdrawal = it.announce(BAROLO, 1);
+
+        assertThat(it.receive(withdrawal, 2, 0, true)).isInstanceOf(Outcome.NotPossible.class);
+        it.assertUnchanged();
+        assertThat(it.receive(withdrawal, 1, 100_001, true))
+                .isInstanceOf(Outcome.NotPossible.class);
+        it.assertUnchanged();
+    }
+
+    @Test
+    void no_return_is_awaited_of_an_order_that_never_left_and_is_cancelled() {
+        var unsent = anOrder(TO_ADDRESS).paid().then(locked -> locked.shipping().ship(PARCEL));
+        unsent.announce(ALMAVIVA, 2);
+        unsent.then(locked -> locked.shipping().withdrawShipment());
+
+        unsent.cancel(BY_CUSTOMER, ALMAVIVA, 1);
+        assertThat(unsent.withdrawals.values())
+                .filteredOn(Withdrawal::awaitsBottles)
+                .extracting(Withdrawal::quantity)
+                .containsExactly(1);
+
+        assertThat(unsent.cancelled().withdrawals.values()).noneMatch(Withdrawal::awaitsBottles);
+    }
+
+    @Test
+    void closed_days_do_not_count_for_the_time_to_give_wine_back() {
+        assertThat(WithdrawalPeriod.of(it.order, LAW, it.closedDays).end())
+                .isEqualTo("2026-03-09T00:00:00Z");
+
+        it.closed(2, 12).at(day(17));
+
+        assertThat(WithdrawalPeriod.of(it.order, LAW, it.closedDays).end())
+                .isEqualTo("2026-03-19T00:00:00Z");
+        assertThat(it.announce(BAROLO, 1)).isNotNull();
+    }
+
+    @Test
+    void bottles_that_were_announced_cannot_be_announced_again() {
+        var order = StoredOrder.anOrder(StoredOrder.TO_ADDRESS).delivered();
+        order.announce(ALMAVIVA, 1);
+
+        var outcome =
+                order.change(locked ->
+                        locked.withdrawals().request(ALMAVIVA, 2, ReturnReason.CHANGED_MIND));
+
+        assertThat(outcome).isInstanceOf(WithdrawalRules.Outcome.NotPossible.class);
+        order.assertUnchanged();
+    }
+
+    private Outcome end(UUID withdrawal, boolean byStaff) {
+        return it.change(locked ->
+                byStaff
+                        ? locked.withdrawals().refuse(withdrawal, null)
+                        : locked.withdrawals().end(withdrawal));
+    }
+
+    private AdjustOrder.Outcome refundOthers(int quantity) {
+        var wanted =
+                new AdjustOrder(
+                        List.of(new OrderLine(BAROLO, quantity)),
+                        null,
+                        "cork",
+                        null,
+                        false,
+                        new AmountFor.WholeOrder(),
+                        true,
+                        null);
+        return it.change(locked -> locked.adjustments().refund(wanted));
+    }
+}
