@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.CommandId;
-import com.winemall.contracts.Topics;
 import com.winemall.contracts.coupon.CouponCommand.RedeemCoupon;
 import com.winemall.contracts.coupon.CouponCommand.ReturnCoupon;
 import com.winemall.contracts.reply.CouponReply.CouponReturned;
+import com.winemall.contracts.topic.Topics;
 import com.winemall.starter.database.dataloss.DataLosses;
 import com.winemall.test.TestTopic;
 import org.junit.jupiter.api.AfterEach;

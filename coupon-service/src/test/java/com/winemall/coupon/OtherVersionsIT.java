@@ -2,10 +2,10 @@ package com.winemall.coupon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.winemall.contracts.Topics;
 import com.winemall.contracts.reply.CouponReply.CouponRejected;
 import com.winemall.contracts.reply.CouponReply.CouponReturned;
 import com.winemall.contracts.reply.SagaReply;
+import com.winemall.contracts.topic.Topics;
 import com.winemall.test.OtherVersions;
 import com.winemall.test.TestTopic;
 import org.junit.jupiter.api.Test;

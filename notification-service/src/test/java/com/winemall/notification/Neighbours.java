@@ -1,12 +1,12 @@
 package com.winemall.notification;
 
-import com.winemall.contracts.Topics;
 import com.winemall.contracts.coupon.CouponEvent;
 import com.winemall.contracts.order.InvoiceIssued;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.SaleNotice;
 import com.winemall.contracts.outcome.OrderOutcome;
 import com.winemall.contracts.product.ProductEvent;
+import com.winemall.contracts.topic.Topics;
 import com.winemall.contracts.user.LinkRequest;
 import com.winemall.contracts.user.UserEvent;
 import com.winemall.notification.lookup.LookupServer;

@@ -27,7 +27,7 @@ import com.winemall.order.orders.core.order.OrderOrigin;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.sales.SaleChanges;
 import com.winemall.order.sales.Sales;
-import com.winemall.order.sales.core.AllocationLogEntry;
+import com.winemall.order.sales.core.allocation.AllocationLogEntry;
 import com.winemall.settings.OfferedMethod;
 import com.winemall.test.ArchitectureRules;
 import com.winemall.tokens.Grade;
@@ -85,7 +85,7 @@ class ArchitectureTest {
     static final ArchRule THE_CORE_OF_SALES_IS_PLAIN_JAVA =
             classes()
                     .that()
-                    .resideInAPackage("com.winemall.order.sales.core")
+                    .resideInAPackage("com.winemall.order.sales.core..")
                     .should()
                     .onlyDependOnClassesThat(
                             resideInAnyPackage(

@@ -4,7 +4,7 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.winemall.contracts.Topics;
+import com.winemall.contracts.topic.Topics;
 import com.winemall.test.OtherVersions;
 import com.winemall.test.TestClock;
 import java.util.UUID;

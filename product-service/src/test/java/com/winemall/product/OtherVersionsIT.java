@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.ReplenishmentId;
-import com.winemall.contracts.Topics;
 import com.winemall.contracts.reply.SagaReply;
 import com.winemall.contracts.reply.StockReply.StockRejected;
+import com.winemall.contracts.topic.Topics;
 import com.winemall.test.OtherVersions;
 import com.winemall.test.TestTokens;
 import com.winemall.test.TestTopic;

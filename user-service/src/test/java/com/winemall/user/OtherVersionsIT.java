@@ -2,7 +2,7 @@ package com.winemall.user;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.winemall.contracts.Topics;
+import com.winemall.contracts.topic.Topics;
 import com.winemall.test.OtherVersions;
 import org.junit.jupiter.api.Test;
 

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.Topics;
+import com.winemall.contracts.topic.Topics;
 import com.winemall.contracts.user.LinkRequest;
 import com.winemall.contracts.user.LinkRequest.EmailConfirmationRequested;
 import com.winemall.contracts.user.LinkRequest.PasswordResetRequested;

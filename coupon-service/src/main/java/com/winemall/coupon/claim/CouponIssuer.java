@@ -4,11 +4,11 @@ import static java.util.stream.Collectors.toSet;
 
 import com.winemall.contracts.CampaignId;
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.Topics;
 import com.winemall.contracts.coupon.CouponEvent;
 import com.winemall.contracts.coupon.CouponEvent.CouponAssigned;
 import com.winemall.contracts.coupon.CouponEvent.CouponWaitlistLeft;
 import com.winemall.contracts.coupon.CouponEvent.CouponWaitlisted;
+import com.winemall.contracts.topic.Topics;
 import com.winemall.coupon.claim.Coupons.Title;
 import com.winemall.coupon.code.NormalizedCode;
 import com.winemall.firstcome.pool.Admission;

@@ -1,10 +1,10 @@
 package com.winemall.coupon.redemption;
 
-import com.winemall.contracts.Topic;
-import com.winemall.contracts.Topics;
 import com.winemall.contracts.coupon.CouponCommand;
 import com.winemall.contracts.coupon.CouponCommand.RedeemCoupon;
 import com.winemall.contracts.reply.CouponReply;
+import com.winemall.contracts.topic.Topic;
+import com.winemall.contracts.topic.Topics;
 import com.winemall.starter.database.dataloss.DataLosses;
 import com.winemall.starter.messaging.Outgoing;
 import com.winemall.starter.messaging.PollListener;

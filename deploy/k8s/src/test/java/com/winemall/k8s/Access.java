@@ -1,6 +1,6 @@
 package com.winemall.k8s;
 
-import com.winemall.contracts.Topics;
+import com.winemall.contracts.topic.Topics;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package com.winemall.k8s;
 
-import com.winemall.contracts.Topic;
-import com.winemall.contracts.Topics;
+import com.winemall.contracts.topic.Topic;
+import com.winemall.contracts.topic.Topics;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.classfile.ClassFile;
@@ -34,8 +34,8 @@ record KafkaUse(List<Hearing> hears, Set<String> says) {
                     "com/winemall/starter/messaging/BatchListener",
                     "com/winemall/notification/mail/MailListener");
     private static final String KAFKA_CONSUMER = "org/apache/kafka/clients/consumer/KafkaConsumer";
-    private static final String TOPICS = "com/winemall/contracts/Topics";
-    private static final String TOPIC = "com/winemall/contracts/Topic";
+    private static final String TOPICS = "com/winemall/contracts/topic/Topics";
+    private static final String TOPIC = "com/winemall/contracts/topic/Topic";
 
     /// @param consumer name of the listener
     record Hearing(String service, String topic, String consumer) {

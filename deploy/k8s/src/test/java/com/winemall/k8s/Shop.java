@@ -1,7 +1,7 @@
 package com.winemall.k8s;
 
-import com.winemall.contracts.Topic;
-import com.winemall.contracts.Topics;
+import com.winemall.contracts.topic.Topic;
+import com.winemall.contracts.topic.Topics;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -2,6 +2,7 @@ package com.winemall.contracts;
 
 import com.winemall.contracts.Traffic.Action;
 import com.winemall.contracts.Traffic.Party;
+import com.winemall.contracts.topic.Topic;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

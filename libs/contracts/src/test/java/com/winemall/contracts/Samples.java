@@ -91,6 +91,8 @@ import com.winemall.contracts.reply.StockReply.StockReserved;
 import com.winemall.contracts.reply.StockReply.StockReturned;
 import com.winemall.contracts.reply.StockReply.StockTaken;
 import com.winemall.contracts.reply.WinnerTold;
+import com.winemall.contracts.topic.Topic;
+import com.winemall.contracts.topic.Topics;
 import com.winemall.contracts.user.AdvertisingDecision;
 import com.winemall.contracts.user.Contact;
 import com.winemall.contracts.user.LinkRequest;

@@ -1,5 +1,6 @@
 package com.winemall.contracts;
 
+import com.winemall.contracts.topic.Topic;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.math.BigDecimal;

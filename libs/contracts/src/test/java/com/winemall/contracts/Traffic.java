@@ -30,6 +30,8 @@ import com.winemall.contracts.reply.SagaReply;
 import com.winemall.contracts.reply.ShortageChanged;
 import com.winemall.contracts.reply.StockReply;
 import com.winemall.contracts.reply.WinnerTold;
+import com.winemall.contracts.topic.Topic;
+import com.winemall.contracts.topic.Topics;
 import com.winemall.contracts.user.LinkRequest;
 import com.winemall.contracts.user.UserEvent;
 import com.winemall.contracts.user.UserEvent.CustomerChanged;

@@ -1,6 +1,8 @@
 package com.winemall.contracts;
 
 import com.fasterxml.jackson.annotation.JsonValue;
+import com.winemall.contracts.topic.Topic;
+import com.winemall.contracts.topic.Topics;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;

@@ -2,6 +2,8 @@ package com.winemall.contracts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.winemall.contracts.topic.Topic;
+import com.winemall.contracts.topic.Topics;
 import java.io.IOException;
 import java.lang.reflect.Modifier;
 import java.net.URISyntaxException;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.Topics;
+import com.winemall.contracts.topic.Topics;
 import com.winemall.test.AddedColumns;
 import com.winemall.test.ServiceTest;
 import com.winemall.test.TestTokens;

@@ -3,7 +3,7 @@ package com.winemall.starter;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.Topic;
+import com.winemall.contracts.topic.Topic;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -2,13 +2,13 @@ package com.winemall.starter;
 
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.Topic;
-import com.winemall.contracts.Topics;
 import com.winemall.contracts.coupon.CouponCommand;
 import com.winemall.contracts.coupon.CouponCommand.RedeemCoupon;
 import com.winemall.contracts.coupon.CouponCommand.ReturnCoupon;
 import com.winemall.contracts.reply.CouponReply.CouponReturned;
 import com.winemall.contracts.reply.SagaReply;
+import com.winemall.contracts.topic.Topic;
+import com.winemall.contracts.topic.Topics;
 import com.winemall.starter.messaging.Outgoing;
 import com.winemall.starter.messaging.PollListener;
 import com.winemall.starter.messaging.Received;

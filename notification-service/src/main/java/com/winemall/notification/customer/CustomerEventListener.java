@@ -3,7 +3,7 @@ package com.winemall.notification.customer;
 import static java.util.Comparator.comparingLong;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.Topics;
+import com.winemall.contracts.topic.Topics;
 import com.winemall.contracts.user.Membership;
 import com.winemall.contracts.user.UserEvent;
 import com.winemall.notification.content.AccountMail;

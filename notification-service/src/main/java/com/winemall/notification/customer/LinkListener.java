@@ -1,6 +1,6 @@
 package com.winemall.notification.customer;
 
-import com.winemall.contracts.Topics;
+import com.winemall.contracts.topic.Topics;
 import com.winemall.contracts.user.LinkRequest;
 import com.winemall.notification.content.AccountMail;
 import com.winemall.notification.content.MailContent;

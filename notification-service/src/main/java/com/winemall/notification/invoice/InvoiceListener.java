@@ -1,8 +1,8 @@
 package com.winemall.notification.invoice;
 
-import com.winemall.contracts.Topics;
 import com.winemall.contracts.order.InvoiceIssued;
 import com.winemall.contracts.order.InvoiceKind;
+import com.winemall.contracts.topic.Topics;
 import com.winemall.notification.content.Amount;
 import com.winemall.notification.content.OrderMail;
 import com.winemall.notification.mail.Addressee;

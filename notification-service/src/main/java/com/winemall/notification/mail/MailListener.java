@@ -1,7 +1,7 @@
 package com.winemall.notification.mail;
 
 import com.winemall.contracts.Message;
-import com.winemall.contracts.Topic;
+import com.winemall.contracts.topic.Topic;
 import com.winemall.starter.messaging.BatchListener;
 import com.winemall.starter.messaging.Outgoing;
 import com.winemall.starter.messaging.Received;

@@ -5,8 +5,8 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.CommandId;
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.Topics;
 import com.winemall.contracts.reply.WinnerTold;
+import com.winemall.contracts.topic.Topics;
 import com.winemall.notification.content.OrderMail;
 import com.winemall.notification.mail.Mail;
 import com.winemall.starter.jobs.PollingJob;

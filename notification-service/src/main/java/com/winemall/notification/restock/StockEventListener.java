@@ -1,7 +1,7 @@
 package com.winemall.notification.restock;
 
-import com.winemall.contracts.Topics;
 import com.winemall.contracts.product.ProductEvent;
+import com.winemall.contracts.topic.Topics;
 import com.winemall.starter.messaging.BatchListener;
 import java.util.List;
 import org.springframework.stereotype.Component;

@@ -1,8 +1,8 @@
 package com.winemall.notification.staff;
 
 import com.winemall.contracts.SecurityChange;
-import com.winemall.contracts.Topics;
 import com.winemall.contracts.order.SettingsChanged;
+import com.winemall.contracts.topic.Topics;
 import com.winemall.notification.content.StaffMail.SecurityNotice;
 import com.winemall.notification.mail.MailListener;
 import com.winemall.notification.mail.MailRetention;

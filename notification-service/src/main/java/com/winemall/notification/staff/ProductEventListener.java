@@ -1,7 +1,7 @@
 package com.winemall.notification.staff;
 
-import com.winemall.contracts.Topics;
 import com.winemall.contracts.product.ProductEvent;
+import com.winemall.contracts.topic.Topics;
 import com.winemall.notification.content.MailContent;
 import com.winemall.notification.content.StaffMail;
 import com.winemall.notification.mail.Addressee;

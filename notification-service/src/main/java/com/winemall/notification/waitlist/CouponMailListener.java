@@ -1,7 +1,7 @@
 package com.winemall.notification.waitlist;
 
-import com.winemall.contracts.Topics;
 import com.winemall.contracts.coupon.CouponEvent;
+import com.winemall.contracts.topic.Topics;
 import com.winemall.notification.content.MailContent;
 import com.winemall.notification.content.OfferMail;
 import com.winemall.notification.mail.Addressee;

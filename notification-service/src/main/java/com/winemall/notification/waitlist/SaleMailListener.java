@@ -1,8 +1,8 @@
 package com.winemall.notification.waitlist;
 
-import com.winemall.contracts.Topics;
 import com.winemall.contracts.Units;
 import com.winemall.contracts.order.SaleNotice;
+import com.winemall.contracts.topic.Topics;
 import com.winemall.notification.content.Amount;
 import com.winemall.notification.content.OfferMail;
 import com.winemall.notification.content.Quantity;

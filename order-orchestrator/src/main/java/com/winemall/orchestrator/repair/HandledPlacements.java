@@ -1,7 +1,7 @@
 package com.winemall.orchestrator.repair;
 
-import com.winemall.contracts.Topics;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
+import com.winemall.contracts.topic.Topics;
 import com.winemall.starter.messaging.MalformedMessage;
 import com.winemall.starter.messaging.MessageCodec;
 import java.time.Duration;

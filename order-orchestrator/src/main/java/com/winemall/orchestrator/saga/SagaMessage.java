@@ -1,9 +1,9 @@
 package com.winemall.orchestrator.saga;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.Topic;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.reply.SagaReply;
+import com.winemall.contracts.topic.Topic;
 import org.jspecify.annotations.Nullable;
 
 /// An input to the saga's state machine.

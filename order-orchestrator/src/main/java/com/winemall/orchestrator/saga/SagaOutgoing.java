@@ -1,11 +1,11 @@
 package com.winemall.orchestrator.saga;
 
 import com.winemall.contracts.Message;
-import com.winemall.contracts.Topics;
 import com.winemall.contracts.coupon.CouponCommand;
 import com.winemall.contracts.outcome.OrderOutcome;
 import com.winemall.contracts.outcome.OrderOutcome.OrderStockReduced;
 import com.winemall.contracts.product.ProductCommand;
+import com.winemall.contracts.topic.Topics;
 import com.winemall.starter.messaging.Outgoing;
 import com.winemall.starter.messaging.Received;
 import java.util.ArrayList;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
-import com.winemall.contracts.Topics;
 import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.contracts.coupon.CouponCommand.CheckCoupon;
 import com.winemall.contracts.order.OrderEvent.OrderPlaced;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
 import com.winemall.contracts.product.StockCommand.CommitStock;
+import com.winemall.contracts.topic.Topics;
 import com.winemall.orchestrator.OrchestratorServiceTest;
 import com.winemall.orchestrator.OtherServices;
 import com.winemall.test.OtherVersions;

@@ -2,9 +2,9 @@ package com.winemall.order.invoices;
 
 import com.winemall.contracts.Language;
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.Topics;
 import com.winemall.contracts.order.InvoiceIssued;
 import com.winemall.contracts.order.InvoiceKind;
+import com.winemall.contracts.topic.Topics;
 import com.winemall.order.invoices.document.Invoice;
 import com.winemall.order.invoices.document.InvoiceRenderer;
 import com.winemall.order.orders.Orders;

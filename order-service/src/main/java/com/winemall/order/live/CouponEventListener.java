@@ -1,10 +1,10 @@
 package com.winemall.order.live;
 
-import com.winemall.contracts.Topics;
 import com.winemall.contracts.coupon.CouponEvent;
 import com.winemall.contracts.coupon.CouponEvent.CouponAssigned;
 import com.winemall.contracts.coupon.CouponEvent.CouponWaitlistLeft;
 import com.winemall.contracts.coupon.CouponEvent.CouponWaitlisted;
+import com.winemall.contracts.topic.Topics;
 import com.winemall.order.live.Frame.Kind;
 import com.winemall.starter.messaging.BatchListener;
 import java.time.Clock;

@@ -1,7 +1,7 @@
 package com.winemall.order.orders;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.Topics;
+import com.winemall.contracts.topic.Topics;
 import com.winemall.order.orders.core.billing.Adjustment;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.payments.PaymentExtension;

@@ -3,7 +3,7 @@ package com.winemall.order.sales;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.SaleId;
-import com.winemall.order.sales.core.AllocationRequest;
+import com.winemall.order.sales.core.allocation.AllocationRequest;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;

@@ -4,7 +4,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.SaleId;
 import com.winemall.order.orders.core.order.OrderStatus;
-import com.winemall.order.sales.core.AllocationLogEntry;
+import com.winemall.order.sales.core.allocation.AllocationLogEntry;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

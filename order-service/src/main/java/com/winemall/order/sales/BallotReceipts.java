@@ -2,9 +2,9 @@ package com.winemall.order.sales;
 
 import com.winemall.contracts.SaleId;
 import com.winemall.firstcome.proof.AdmissionReceipts;
-import com.winemall.order.sales.core.BallotEntry;
-import com.winemall.order.sales.core.BallotTerms;
-import com.winemall.order.sales.core.Offer;
+import com.winemall.order.sales.core.ballot.BallotEntry;
+import com.winemall.order.sales.core.sale.BallotTerms;
+import com.winemall.order.sales.core.sale.Offer;
 import org.springframework.stereotype.Component;
 
 /// Signs what entrants can hold against the published files of a ballot. Each receipt is a compact

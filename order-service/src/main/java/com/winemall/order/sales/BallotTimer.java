@@ -1,9 +1,9 @@
 package com.winemall.order.sales;
 
 import com.winemall.contracts.SaleId;
-import com.winemall.order.sales.core.Ballot;
-import com.winemall.order.sales.core.Beacon;
-import com.winemall.order.sales.core.LockedBallot;
+import com.winemall.order.sales.core.ballot.Ballot;
+import com.winemall.order.sales.core.rules.LockedBallot;
+import com.winemall.order.sales.core.sale.Beacon;
 import com.winemall.order.shop.DataLossGate;
 import com.winemall.starter.jobs.PollingJob;
 import io.micrometer.core.instrument.Gauge;

@@ -4,11 +4,11 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
-import com.winemall.order.sales.core.BallotEntry;
-import com.winemall.order.sales.core.BallotFile;
-import com.winemall.order.sales.core.BallotLot;
-import com.winemall.order.sales.core.BallotRecords;
-import com.winemall.order.sales.core.BallotTerms;
+import com.winemall.order.sales.core.ballot.BallotEntry;
+import com.winemall.order.sales.core.ballot.BallotFileKind;
+import com.winemall.order.sales.core.ballot.BallotLot;
+import com.winemall.order.sales.core.ballot.BallotRecords;
+import com.winemall.order.sales.core.sale.BallotTerms;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -64,7 +64,7 @@ public interface Ballots {
     ///
     /// @param first the first part number, starting at 1
     /// @param last the last part number (inclusive)
-    byte[] parts(SaleId offer, BallotFile.Kind file, int first, int last);
+    byte[] parts(SaleId offer, BallotFileKind file, int first, int last);
 
     /// A ballot winner for one wine.
     ///

@@ -2,12 +2,12 @@ package com.winemall.order.sales;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.SaleId;
-import com.winemall.order.sales.core.AllocationBalances;
-import com.winemall.order.sales.core.Offer;
-import com.winemall.order.sales.core.Sale;
-import com.winemall.order.sales.core.SaleEffects;
-import com.winemall.order.sales.core.SaleKind;
-import com.winemall.order.sales.core.SaleRecords;
+import com.winemall.order.sales.core.rules.SaleRecords;
+import com.winemall.order.sales.core.sale.Offer;
+import com.winemall.order.sales.core.sale.Sale;
+import com.winemall.order.sales.core.sale.SaleEffects;
+import com.winemall.order.sales.core.sale.SaleKind;
+import com.winemall.order.sales.core.shares.AllocationBalances;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package com.winemall.order.settings;
 
-import com.winemall.contracts.Topics;
 import com.winemall.contracts.order.SettingsChanged;
 import com.winemall.contracts.order.SettingsChanged.NewBankAccount;
 import com.winemall.contracts.order.TransferAccount;
+import com.winemall.contracts.topic.Topics;
 import com.winemall.order.orders.OrderBatches;
 import com.winemall.order.orders.Orders;
 import com.winemall.order.orders.core.fulfilment.StoreId;

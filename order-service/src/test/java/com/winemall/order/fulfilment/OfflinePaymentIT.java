@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.Topics;
 import com.winemall.contracts.order.OrderEvent.OrderRefunded;
 import com.winemall.contracts.order.OrderEvent.PaymentAuthorized;
 import com.winemall.contracts.order.OrderEvent.PaymentMethodChosen;
@@ -14,6 +13,7 @@ import com.winemall.contracts.product.ProductCommand;
 import com.winemall.contracts.product.ProductCommand.ExtendHold;
 import com.winemall.contracts.reply.ExtensionReply.HoldExtended;
 import com.winemall.contracts.reply.OrderReply;
+import com.winemall.contracts.topic.Topics;
 import com.winemall.order.Answer;
 import com.winemall.order.Client;
 import com.winemall.order.OrderServiceTest;

@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.Topics;
 import com.winemall.contracts.order.InvoiceIssued;
+import com.winemall.contracts.topic.Topics;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
 import com.winemall.order.Answer;
 import com.winemall.order.Client;

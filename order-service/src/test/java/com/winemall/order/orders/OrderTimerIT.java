@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.Topics;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.PaymentTimedOut;
+import com.winemall.contracts.topic.Topics;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTopic;

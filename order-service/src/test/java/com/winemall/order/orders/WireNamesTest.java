@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.winemall.order.orders.core.order.OrderStatus;
-import com.winemall.order.sales.core.AllocationLogEntry.Action;
+import com.winemall.order.sales.core.allocation.AllocationLogEntry.Action;
 import org.junit.jupiter.api.Test;
 import org.springframework.core.convert.ConversionFailedException;
 

@@ -1,7 +1,7 @@
 package com.winemall.order.sales;
 
 import com.winemall.firstcome.pool.Lottery;
-import com.winemall.order.sales.core.Beacon;
+import com.winemall.order.sales.core.sale.Beacon;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HexFormat;

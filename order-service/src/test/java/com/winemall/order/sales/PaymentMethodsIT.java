@@ -7,10 +7,10 @@ import static org.awaitility.Awaitility.await;
 
 import com.winemall.audit.AuditRule;
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.Topics;
 import com.winemall.contracts.order.OrderEvent.PaymentAuthorized;
 import com.winemall.contracts.product.ProductCommand.ExtendHold;
 import com.winemall.contracts.reply.ExtensionReply.HoldExtended;
+import com.winemall.contracts.topic.Topics;
 import com.winemall.order.Answer;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;

@@ -2,7 +2,6 @@ package com.winemall.order.sales;
 
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
-import com.winemall.contracts.Topics;
 import com.winemall.contracts.product.AllotmentCommand;
 import com.winemall.contracts.product.AllotmentCommand.AllotStock;
 import com.winemall.contracts.product.AllotmentCommand.EarmarkStock;
@@ -16,6 +15,7 @@ import com.winemall.contracts.reply.AllotmentReply.AllotmentReturned;
 import com.winemall.contracts.reply.AllotmentReply.StockAllotted;
 import com.winemall.contracts.reply.AllotmentReply.StockEarmarked;
 import com.winemall.contracts.reply.OrderReply;
+import com.winemall.contracts.topic.Topics;
 import com.winemall.test.TestTopic;
 import java.time.Duration;
 import java.util.List;

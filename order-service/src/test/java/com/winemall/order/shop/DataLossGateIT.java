@@ -11,7 +11,7 @@ import static org.awaitility.Awaitility.await;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
-import com.winemall.contracts.Topics;
+import com.winemall.contracts.topic.Topics;
 import com.winemall.order.Answer;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;

@@ -2,6 +2,11 @@ package com.winemall.product.imports;
 
 import com.winemall.contracts.ProductId;
 import com.winemall.product.catalogue.PhotoDownloads;
+import com.winemall.product.imports.plan.ImportRules;
+import com.winemall.product.imports.plan.ImportStep;
+import com.winemall.product.imports.plan.IncompleteWine;
+import com.winemall.product.imports.sheet.ImportRemark;
+import com.winemall.product.imports.sheet.ProductSheet;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

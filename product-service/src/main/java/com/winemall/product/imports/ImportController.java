@@ -1,6 +1,11 @@
 package com.winemall.product.imports;
 
 import com.winemall.product.ProductProblem;
+import com.winemall.product.imports.columns.WineListLayout;
+import com.winemall.product.imports.columns.WineLists;
+import com.winemall.product.imports.plan.ImportPreview;
+import com.winemall.product.imports.sheet.ImportOptions;
+import com.winemall.product.imports.sheet.RemarkedRow;
 import com.winemall.spreadsheets.ColumnChoice;
 import com.winemall.spreadsheets.ColumnChoices;
 import com.winemall.spreadsheets.FilePreview;

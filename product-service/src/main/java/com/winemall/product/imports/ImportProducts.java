@@ -1,5 +1,12 @@
 package com.winemall.product.imports;
 
+import com.winemall.product.imports.columns.WineList;
+import com.winemall.product.imports.plan.ImportPlan;
+import com.winemall.product.imports.plan.ImportResult;
+import com.winemall.product.imports.plan.ImportRules;
+import com.winemall.product.imports.plan.PhotoColumn;
+import com.winemall.product.imports.plan.PlannedRow;
+import com.winemall.product.imports.sheet.ProductSheet;
 import com.winemall.starter.IdGenerator;
 import java.util.List;
 import java.util.Optional;

@@ -5,6 +5,8 @@ import com.winemall.product.catalogue.DeleteProductHandler;
 import com.winemall.product.catalogue.NewProduct;
 import com.winemall.product.catalogue.ProductRows;
 import com.winemall.product.imports.KeptWine.Reason;
+import com.winemall.product.imports.plan.ImportStep;
+import com.winemall.product.imports.sheet.ImportRemark;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.winemall.contracts.ProductId;
 import com.winemall.product.catalogue.NewProduct;
+import com.winemall.product.imports.sheet.ProductSheet;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;

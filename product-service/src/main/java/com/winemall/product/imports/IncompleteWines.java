@@ -3,7 +3,11 @@ package com.winemall.product.imports;
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.ProductId;
-import com.winemall.product.imports.PlannedRow.Outcome;
+import com.winemall.product.imports.plan.ImportStep;
+import com.winemall.product.imports.plan.IncompleteWine;
+import com.winemall.product.imports.plan.PlannedRow;
+import com.winemall.product.imports.plan.PlannedRow.Outcome;
+import com.winemall.product.imports.sheet.ImportRemark;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

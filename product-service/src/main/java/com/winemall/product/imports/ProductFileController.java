@@ -1,6 +1,9 @@
 package com.winemall.product.imports;
 
 import com.winemall.product.ProductProblem;
+import com.winemall.product.imports.columns.WineLists;
+import com.winemall.product.imports.plan.ImportResult;
+import com.winemall.product.imports.sheet.ProductSheet;
 import com.winemall.spreadsheets.CsvWriter;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;

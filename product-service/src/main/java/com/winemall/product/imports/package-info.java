@@ -1,4 +1,7 @@
 /// Reads lists of wines from files, and writes the shop's own file (ADR 64).
+///
+/// This package has the endpoints, and stores and undoes imports. The layers below it, from the
+/// top: `plan`, `columns`, `sheet`, `text`. Each uses only those below it.
 @ApplicationModule(allowedDependencies = {"catalogue", "stock", "vocabulary"})
 @NullMarked
 package com.winemall.product.imports;

@@ -1,7 +1,7 @@
 package com.winemall.product.replenishment;
 
-import com.winemall.contracts.Topics;
 import com.winemall.contracts.product.RequestReplenishment;
+import com.winemall.contracts.topic.Topics;
 import com.winemall.starter.messaging.BatchListener;
 import java.time.Clock;
 import java.util.List;

@@ -1,8 +1,8 @@
 package com.winemall.product.replenishment;
 
-import com.winemall.contracts.Topics;
 import com.winemall.contracts.product.ProductEvent.ReplenishmentFailed;
 import com.winemall.contracts.product.RequestReplenishment;
+import com.winemall.contracts.topic.Topics;
 import com.winemall.product.stock.ProductEvents;
 import com.winemall.product.stock.StockBatch;
 import com.winemall.product.stock.StockWatcher;

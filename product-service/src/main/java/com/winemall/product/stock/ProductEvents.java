@@ -1,8 +1,8 @@
 package com.winemall.product.stock;
 
-import com.winemall.contracts.Topic;
-import com.winemall.contracts.Topics;
 import com.winemall.contracts.product.ProductEvent;
+import com.winemall.contracts.topic.Topic;
+import com.winemall.contracts.topic.Topics;
 import com.winemall.starter.messaging.Outgoing;
 
 public final class ProductEvents {

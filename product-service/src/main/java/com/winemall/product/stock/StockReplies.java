@@ -1,11 +1,11 @@
 package com.winemall.product.stock;
 
-import com.winemall.contracts.Topics;
 import com.winemall.contracts.reply.AllotmentReply.EarmarkTaken;
 import com.winemall.contracts.reply.AllotmentReply.StockEarmarked;
 import com.winemall.contracts.reply.OrderReply;
 import com.winemall.contracts.reply.StockReply;
 import com.winemall.contracts.reply.StockReply.StockAwaited;
+import com.winemall.contracts.topic.Topics;
 import com.winemall.starter.messaging.Outgoing;
 
 final class StockReplies {

@@ -13,7 +13,7 @@ import com.winemall.order.orders.core.pricing.VatRate;
 import com.winemall.order.orders.core.provider.PaymentProvider.DisputeStatus;
 import com.winemall.order.orders.core.refunds.RefundState;
 import com.winemall.order.orders.core.refunds.Withdrawal;
-import com.winemall.order.sales.core.SaleKind;
+import com.winemall.order.sales.core.sale.SaleKind;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.EnumMap;

@@ -3,7 +3,7 @@ package com.winemall.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 
-import com.winemall.order.sales.core.SaleKind;
+import com.winemall.order.sales.core.sale.SaleKind;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;

@@ -3,14 +3,14 @@ package com.winemall.simulation;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.SaleId;
 import com.winemall.firstcome.pool.Lottery;
-import com.winemall.order.sales.core.Ballot;
-import com.winemall.order.sales.core.BallotEntry;
-import com.winemall.order.sales.core.BallotFile;
-import com.winemall.order.sales.core.BallotLot;
-import com.winemall.order.sales.core.BallotRecords;
-import com.winemall.order.sales.core.LotOutcome;
-import com.winemall.order.sales.core.OutcomeFile;
-import com.winemall.order.sales.core.WonOrder;
+import com.winemall.order.sales.core.ballot.Ballot;
+import com.winemall.order.sales.core.ballot.BallotEntry;
+import com.winemall.order.sales.core.ballot.BallotFileKind;
+import com.winemall.order.sales.core.ballot.BallotLot;
+import com.winemall.order.sales.core.ballot.BallotRecords;
+import com.winemall.order.sales.core.ballot.LotOutcome;
+import com.winemall.order.sales.core.ballot.OutcomeFile;
+import com.winemall.order.sales.core.ballot.WonOrder;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -96,7 +96,7 @@ final class SimulatedBallot implements BallotRecords {
     }
 
     @Override
-    public void append(BallotFile.Kind file, List<String> lines) {
+    public void append(BallotFileKind file, List<String> lines) {
         switch (file) {
             case LIST -> list.addAll(lines);
             case RESULT -> result.addAll(lines);

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.Message;
-import com.winemall.contracts.Topic;
-import com.winemall.contracts.Topics;
+import com.winemall.contracts.topic.Topic;
+import com.winemall.contracts.topic.Topics;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

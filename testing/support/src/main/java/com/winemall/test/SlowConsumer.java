@@ -2,7 +2,7 @@ package com.winemall.test;
 
 import static org.awaitility.Awaitility.await;
 
-import com.winemall.contracts.Topic;
+import com.winemall.contracts.topic.Topic;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.toMap;
 
 import com.winemall.contracts.Message;
-import com.winemall.contracts.Topic;
+import com.winemall.contracts.topic.Topic;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,6 +1,6 @@
 package com.winemall.user.member;
 
-import com.winemall.contracts.Topics;
+import com.winemall.contracts.topic.Topics;
 import com.winemall.contracts.user.LinkRequest;
 import com.winemall.contracts.user.UserEvent;
 import com.winemall.contracts.user.UserEvent.CustomerChanged;

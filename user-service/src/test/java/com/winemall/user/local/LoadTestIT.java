@@ -3,7 +3,7 @@ package com.winemall.user.local;
 import static com.winemall.user.Api.bearer;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.winemall.contracts.Topics;
+import com.winemall.contracts.topic.Topics;
 import com.winemall.contracts.user.UserEvent.CustomerRegistered;
 import com.winemall.test.TestClock;
 import com.winemall.test.TestTopic;

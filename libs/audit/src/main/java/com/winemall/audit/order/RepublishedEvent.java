@@ -1,8 +1,8 @@
 package com.winemall.audit.order;
 
-import com.winemall.contracts.Topic;
-import com.winemall.contracts.Topics;
 import com.winemall.contracts.order.OrderEvent;
+import com.winemall.contracts.topic.Topic;
+import com.winemall.contracts.topic.Topics;
 import jakarta.validation.constraints.NotNull;
 import java.time.Instant;
 import java.util.Objects;

@@ -1,7 +1,7 @@
 package com.winemall.starter.messaging;
 
 import com.winemall.contracts.Message;
-import com.winemall.contracts.Topic;
+import com.winemall.contracts.topic.Topic;
 import java.util.List;
 
 /// A listener for messages that are not urgent and need no reply. It handles all messages of a poll

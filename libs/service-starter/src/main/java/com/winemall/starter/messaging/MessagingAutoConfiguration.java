@@ -1,7 +1,7 @@
 package com.winemall.starter.messaging;
 
-import com.winemall.contracts.Topic;
-import com.winemall.contracts.Topics;
+import com.winemall.contracts.topic.Topic;
+import com.winemall.contracts.topic.Topics;
 import io.micrometer.tracing.Tracer;
 import io.micrometer.tracing.propagation.Propagator;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package com.winemall.starter.messaging;
 
 import com.winemall.contracts.Message;
-import com.winemall.contracts.Topic;
+import com.winemall.contracts.topic.Topic;
 import org.jspecify.annotations.Nullable;
 
 /// A message to send.

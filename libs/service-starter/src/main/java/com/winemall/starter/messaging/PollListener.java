@@ -1,7 +1,7 @@
 package com.winemall.starter.messaging;
 
 import com.winemall.contracts.Message;
-import com.winemall.contracts.Topic;
+import com.winemall.contracts.topic.Topic;
 import java.util.List;
 
 /// An idempotent consumer of one topic. The starter runs a Kafka consumer for each bean of this

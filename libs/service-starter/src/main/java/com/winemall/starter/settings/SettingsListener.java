@@ -1,6 +1,6 @@
 package com.winemall.starter.settings;
 
-import com.winemall.contracts.Topics;
+import com.winemall.contracts.topic.Topics;
 import com.winemall.starter.messaging.MalformedMessage;
 import com.winemall.starter.messaging.MessageCodec;
 import com.winemall.starter.messaging.PollMode;

@@ -3,8 +3,8 @@ package com.winemall.starter.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.winemall.contracts.Topics;
 import com.winemall.contracts.order.SettingsChanged;
+import com.winemall.contracts.topic.Topics;
 import com.winemall.test.ServiceTest;
 import com.winemall.test.TestTopic;
 import java.time.Duration;

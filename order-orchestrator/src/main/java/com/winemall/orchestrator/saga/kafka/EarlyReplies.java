@@ -5,9 +5,9 @@ import static com.winemall.starter.database.jdbc.SqlTimes.instant;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.winemall.contracts.Topic;
-import com.winemall.contracts.Topics;
 import com.winemall.contracts.reply.SagaReply;
+import com.winemall.contracts.topic.Topic;
+import com.winemall.contracts.topic.Topics;
 import com.winemall.starter.jobs.PollingJob;
 import com.winemall.starter.messaging.MessageCodec;
 import com.winemall.starter.messaging.MessagePublisher;

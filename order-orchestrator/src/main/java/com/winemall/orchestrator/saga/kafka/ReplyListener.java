@@ -1,8 +1,8 @@
 package com.winemall.orchestrator.saga.kafka;
 
-import com.winemall.contracts.Topic;
-import com.winemall.contracts.Topics;
 import com.winemall.contracts.reply.SagaReply;
+import com.winemall.contracts.topic.Topic;
+import com.winemall.contracts.topic.Topics;
 import com.winemall.orchestrator.saga.SagaHandler;
 import com.winemall.orchestrator.saga.SagaMessage.ReplyReceived;
 import com.winemall.orchestrator.saga.SagaOutgoing;

@@ -1,9 +1,9 @@
 package com.winemall.orchestrator.saga.kafka;
 
 import com.winemall.contracts.Message;
-import com.winemall.contracts.Topic;
-import com.winemall.contracts.Topics;
 import com.winemall.contracts.order.OrderEvent;
+import com.winemall.contracts.topic.Topic;
+import com.winemall.contracts.topic.Topics;
 import com.winemall.orchestrator.saga.SagaHandler;
 import com.winemall.orchestrator.saga.SagaMessage.EventReceived;
 import com.winemall.orchestrator.saga.SagaNotFound;

@@ -8,7 +8,7 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.Topic;
+import com.winemall.contracts.topic.Topic;
 import com.winemall.orchestrator.saga.LogEntry;
 import com.winemall.orchestrator.saga.Saga;
 import com.winemall.orchestrator.saga.Sagas;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.Topic;
+import com.winemall.contracts.topic.Topic;
 import com.winemall.orchestrator.saga.Decision;
 import com.winemall.orchestrator.saga.Direction;
 import com.winemall.orchestrator.saga.Saga;

@@ -1,7 +1,7 @@
 package com.winemall.orchestrator.saga.kafka;
 
-import com.winemall.contracts.Topics;
 import com.winemall.contracts.product.StockCommand.ReserveStock;
+import com.winemall.contracts.topic.Topics;
 import com.winemall.orchestrator.OrchestratorServiceTest;
 import com.winemall.orchestrator.OtherServices;
 import com.winemall.orchestrator.saga.SagaState;

@@ -1,7 +1,7 @@
 package com.winemall.order.orders.leaving;
 
 import com.winemall.contracts.Message;
-import com.winemall.contracts.Topics;
+import com.winemall.contracts.topic.Topics;
 import com.winemall.contracts.user.UserEvent;
 import com.winemall.contracts.user.UserEvent.CustomerChanged;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;

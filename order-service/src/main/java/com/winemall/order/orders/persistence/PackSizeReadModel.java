@@ -2,9 +2,9 @@ package com.winemall.order.orders.persistence;
 
 import com.winemall.contracts.Message;
 import com.winemall.contracts.ProductId;
-import com.winemall.contracts.Topics;
 import com.winemall.contracts.product.ProductEvent;
 import com.winemall.contracts.product.ProductEvent.PackSizeChanged;
+import com.winemall.contracts.topic.Topics;
 import com.winemall.order.orders.PackSizes;
 import com.winemall.starter.database.pubsub.ChannelListener;
 import com.winemall.starter.database.pubsub.PostgresNotifications;

@@ -1,8 +1,8 @@
 package com.winemall.order.sales.allocation;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.order.sales.core.NewAllocationList;
-import com.winemall.order.sales.core.SalePlan;
+import com.winemall.order.sales.core.rules.NewAllocationList;
+import com.winemall.order.sales.core.sale.SalePlan;
 import com.winemall.order.shop.Members.Member;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;

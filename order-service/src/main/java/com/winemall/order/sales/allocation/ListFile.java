@@ -1,6 +1,6 @@
 package com.winemall.order.sales.allocation;
 
-import com.winemall.order.sales.core.Offer;
+import com.winemall.order.sales.core.sale.Offer;
 import com.winemall.spreadsheets.ImportField;
 import com.winemall.spreadsheets.ImportLayout;
 import com.winemall.spreadsheets.MappedFile;

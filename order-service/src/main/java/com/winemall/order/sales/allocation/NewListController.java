@@ -1,9 +1,9 @@
 package com.winemall.order.sales.allocation;
 
 import com.winemall.order.sales.SaleChanges;
-import com.winemall.order.sales.core.NewAllocationList;
-import com.winemall.order.sales.core.Offer;
-import com.winemall.order.sales.core.SaleRefusal;
+import com.winemall.order.sales.core.rules.NewAllocationList;
+import com.winemall.order.sales.core.sale.Offer;
+import com.winemall.order.sales.core.sale.SaleRefusal;
 import com.winemall.order.sales.web.KnownSales;
 import com.winemall.order.sales.web.SaleProblem;
 import com.winemall.order.sales.web.SaleViews;

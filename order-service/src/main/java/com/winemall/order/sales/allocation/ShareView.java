@@ -2,9 +2,9 @@ package com.winemall.order.sales.allocation;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
-import com.winemall.order.sales.core.AllocationBalances;
-import com.winemall.order.sales.core.AllocationLogEntry.Action;
-import com.winemall.order.sales.core.AllocationOrder;
+import com.winemall.order.sales.core.allocation.AllocationLogEntry.Action;
+import com.winemall.order.sales.core.allocation.AllocationOrder;
+import com.winemall.order.sales.core.shares.AllocationBalances;
 import java.util.List;
 
 /// A customer's allocation share, excluding ended orders.

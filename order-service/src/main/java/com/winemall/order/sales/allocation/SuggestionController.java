@@ -2,7 +2,7 @@ package com.winemall.order.sales.allocation;
 
 import com.winemall.order.orders.Buyers;
 import com.winemall.order.sales.Sales;
-import com.winemall.order.sales.core.SalePlan;
+import com.winemall.order.sales.core.sale.SalePlan;
 import com.winemall.order.sales.web.KnownSales;
 import com.winemall.order.shop.Members;
 import com.winemall.starter.web.ProblemCodes;

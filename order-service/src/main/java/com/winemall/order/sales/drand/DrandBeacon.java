@@ -1,6 +1,6 @@
 package com.winemall.order.sales.drand;
 
-import com.winemall.order.sales.core.Beacon;
+import com.winemall.order.sales.core.sale.Beacon;
 import com.winemall.starter.web.HttpTimeouts;
 import java.io.IOException;
 import java.time.Instant;

@@ -2,9 +2,9 @@ package com.winemall.order.sales.entry;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.SaleId;
-import com.winemall.order.sales.core.Eligibility;
-import com.winemall.order.sales.core.Offer;
-import com.winemall.order.sales.core.Sale;
+import com.winemall.order.sales.core.sale.Eligibility;
+import com.winemall.order.sales.core.sale.Offer;
+import com.winemall.order.sales.core.sale.Sale;
 import com.winemall.tokens.AccountPeriod;
 import java.time.Instant;
 import java.util.Map;

@@ -24,7 +24,7 @@ import com.winemall.order.orders.core.order.OrderTimes;
 import com.winemall.order.sales.SaleCache;
 import com.winemall.order.sales.SaleChanges;
 import com.winemall.order.sales.Sales;
-import com.winemall.order.sales.core.Sale;
+import com.winemall.order.sales.core.sale.Sale;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.Messages;
 import com.winemall.starter.database.commit.AfterCommit;

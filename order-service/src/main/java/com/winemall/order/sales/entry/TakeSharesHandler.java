@@ -4,7 +4,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.SaleId;
 import com.winemall.order.sales.SaleChanges;
 import com.winemall.order.sales.Sales;
-import com.winemall.order.sales.core.AllocationOrderResult;
+import com.winemall.order.sales.core.shares.AllocationOrderResult;
 import com.winemall.starter.database.commit.CommitOwner;
 import com.winemall.starter.database.commit.GroupCommit;
 import com.winemall.starter.database.commit.Linger;

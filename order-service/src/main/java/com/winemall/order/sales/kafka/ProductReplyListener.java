@@ -1,12 +1,12 @@
 package com.winemall.order.sales.kafka;
 
-import com.winemall.contracts.Topic;
-import com.winemall.contracts.Topics;
 import com.winemall.contracts.reply.AllotmentReply;
 import com.winemall.contracts.reply.ExtensionReply;
 import com.winemall.contracts.reply.OrderReply;
 import com.winemall.contracts.reply.ShortageChanged;
 import com.winemall.contracts.reply.WinnerTold;
+import com.winemall.contracts.topic.Topic;
+import com.winemall.contracts.topic.Topics;
 import com.winemall.order.orders.ExtensionReplyHandler;
 import com.winemall.order.orders.ShortageHandler;
 import com.winemall.order.sales.SaleChanges;

@@ -9,7 +9,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.SaleId;
 import com.winemall.order.orders.Buyers;
 import com.winemall.order.sales.AllocationRequests;
-import com.winemall.order.sales.core.AllocationRequest;
+import com.winemall.order.sales.core.allocation.AllocationRequest;
 import com.winemall.starter.database.jdbc.SqlTable;
 import java.util.Collection;
 import java.util.List;

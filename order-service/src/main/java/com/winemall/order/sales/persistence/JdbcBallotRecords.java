@@ -14,14 +14,14 @@ import com.winemall.firstcome.postgres.Lotteries;
 import com.winemall.order.orders.Buyers;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.sales.Ballots;
-import com.winemall.order.sales.core.Ballot;
-import com.winemall.order.sales.core.BallotEntry;
-import com.winemall.order.sales.core.BallotFile;
-import com.winemall.order.sales.core.BallotLot;
-import com.winemall.order.sales.core.BallotRecords;
-import com.winemall.order.sales.core.LotOutcome;
-import com.winemall.order.sales.core.OutcomeFile;
-import com.winemall.order.sales.core.WonOrder;
+import com.winemall.order.sales.core.ballot.Ballot;
+import com.winemall.order.sales.core.ballot.BallotEntry;
+import com.winemall.order.sales.core.ballot.BallotFileKind;
+import com.winemall.order.sales.core.ballot.BallotLot;
+import com.winemall.order.sales.core.ballot.BallotRecords;
+import com.winemall.order.sales.core.ballot.LotOutcome;
+import com.winemall.order.sales.core.ballot.OutcomeFile;
+import com.winemall.order.sales.core.ballot.WonOrder;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -143,8 +143,8 @@ record JdbcBallotRecords(SaleId offer, JdbcClient jdbc, Lotteries lotteries, Buy
     }
 
     @Override
-    public void append(BallotFile.Kind file, List<String> lines) {
-        int linesPerPart = file == BallotFile.Kind.OUTCOMES ? 1 : Ballots.LINES_PER_READ;
+    public void append(BallotFileKind file, List<String> lines) {
+        int linesPerPart = file == BallotFileKind.OUTCOMES ? 1 : Ballots.LINES_PER_READ;
         var parts = lines.stream().gather(Gatherers.windowFixed(linesPerPart)).toList();
         sql("""
         insert into ballot_file (offer_id, file, part, lines)

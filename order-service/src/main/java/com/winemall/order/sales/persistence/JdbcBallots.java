@@ -8,11 +8,11 @@ import com.winemall.contracts.SaleId;
 import com.winemall.firstcome.postgres.Lotteries;
 import com.winemall.order.orders.Buyers;
 import com.winemall.order.sales.Ballots;
-import com.winemall.order.sales.core.BallotEntry;
-import com.winemall.order.sales.core.BallotFile;
-import com.winemall.order.sales.core.BallotLot;
-import com.winemall.order.sales.core.BallotRecords;
-import com.winemall.order.sales.core.BallotTerms;
+import com.winemall.order.sales.core.ballot.BallotEntry;
+import com.winemall.order.sales.core.ballot.BallotFileKind;
+import com.winemall.order.sales.core.ballot.BallotLot;
+import com.winemall.order.sales.core.ballot.BallotRecords;
+import com.winemall.order.sales.core.sale.BallotTerms;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Collection;
@@ -208,7 +208,7 @@ class JdbcBallots implements Ballots {
     }
 
     @Override
-    public byte[] parts(SaleId offer, BallotFile.Kind file, int first, int last) {
+    public byte[] parts(SaleId offer, BallotFileKind file, int first, int last) {
         return jdbc.sql(
                         """
                         select coalesce(string_agg(lines, '' order by part), '') from ballot_file

@@ -1,6 +1,6 @@
 package com.winemall.order.sales.web;
 
-import com.winemall.order.sales.core.Sale;
+import com.winemall.order.sales.core.sale.Sale;
 import org.springframework.stereotype.Component;
 
 /// Chooses the handler of a customer's request by the kind of the sale. [SaleEntries] makes that

@@ -1,6 +1,6 @@
 package com.winemall.order.sales.web;
 
-import com.winemall.order.sales.core.Sale;
+import com.winemall.order.sales.core.sale.Sale;
 
 /// The status of an allocation, as the HTTP API names it.
 public enum AllocationStatus {

@@ -1,10 +1,10 @@
 package com.winemall.order.sales.web;
 
-import com.winemall.order.sales.core.BallotTerms;
-import com.winemall.order.sales.core.Beacon;
-import com.winemall.order.sales.core.Offer;
-import com.winemall.order.sales.core.SaleKind;
-import com.winemall.order.sales.core.SalePlan;
+import com.winemall.order.sales.core.sale.BallotTerms;
+import com.winemall.order.sales.core.sale.Beacon;
+import com.winemall.order.sales.core.sale.Offer;
+import com.winemall.order.sales.core.sale.SaleKind;
+import com.winemall.order.sales.core.sale.SalePlan;
 import com.winemall.starter.web.InvalidField;
 import com.winemall.starter.web.ProblemException;
 import jakarta.validation.constraints.Max;

@@ -1,7 +1,7 @@
 package com.winemall.order.sales.web;
 
-import com.winemall.order.sales.core.BallotStage;
-import com.winemall.order.sales.core.Beacon;
+import com.winemall.order.sales.core.ballot.BallotStage;
+import com.winemall.order.sales.core.sale.Beacon;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 

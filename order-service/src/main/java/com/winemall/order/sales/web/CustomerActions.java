@@ -1,7 +1,7 @@
 package com.winemall.order.sales.web;
 
 import com.winemall.contracts.OrderId;
-import com.winemall.order.sales.core.Sale;
+import com.winemall.order.sales.core.sale.Sale;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.ProblemException;
 import io.swagger.v3.oas.annotations.media.Schema;

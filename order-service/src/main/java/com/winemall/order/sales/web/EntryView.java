@@ -2,7 +2,7 @@ package com.winemall.order.sales.web;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
-import com.winemall.order.sales.core.AllocationOrder;
+import com.winemall.order.sales.core.allocation.AllocationOrder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -1,8 +1,8 @@
 package com.winemall.order.sales.web;
 
 import com.winemall.contracts.ProductId;
-import com.winemall.order.sales.core.SalePlan;
-import com.winemall.order.sales.core.Tier;
+import com.winemall.order.sales.core.sale.SalePlan;
+import com.winemall.order.sales.core.sale.Tier;
 import com.winemall.starter.web.ProblemException;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.validation.Valid;

@@ -5,9 +5,9 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.Expiry;
 import com.winemall.contracts.SaleId;
 import com.winemall.order.sales.Ballots;
-import com.winemall.order.sales.core.BallotFile;
-import com.winemall.order.sales.core.Offer;
-import com.winemall.order.sales.core.Sale;
+import com.winemall.order.sales.core.ballot.BallotFileKind;
+import com.winemall.order.sales.core.sale.Offer;
+import com.winemall.order.sales.core.sale.Sale;
 import com.winemall.starter.web.Download;
 import com.winemall.starter.web.ProblemException;
 import java.time.Duration;
@@ -83,7 +83,7 @@ class PublishedBallots {
     ///
     /// @throws ProblemException if it is not published
     ResponseEntity<StreamingResponseBody> download(
-            SaleId offer, BallotFile.Kind file, WebRequest request) {
+            SaleId offer, BallotFileKind file, WebRequest request) {
         var edition = editionOf(offer, file);
         // This also sets the header ETag. Spring does not compare it by itself for a streamed body.
         if (request.checkNotModified("W/\"" + edition.hash() + "\"")) {
@@ -101,7 +101,7 @@ class PublishedBallots {
                             }
                         });
         var caching =
-                file == BallotFile.Kind.OUTCOMES
+                file == BallotFileKind.OUTCOMES
                         ? CacheControl.noCache()
                         : CacheControl.maxAge(FILES_KEPT);
         return ResponseEntity.ok()
@@ -110,12 +110,12 @@ class PublishedBallots {
                 .body(download.getBody());
     }
 
-    private Edition editionOf(SaleId offer, BallotFile.Kind file) {
+    private Edition editionOf(SaleId offer, BallotFileKind file) {
         var records = ballots.recordsOf(offer);
         var progress = records.progress();
         var list = progress.list();
         var result = progress.resultHash();
-        if (file == BallotFile.Kind.LIST) {
+        if (file == BallotFileKind.LIST) {
             if (list == null) {
                 throw notPublished("The list is available once it has closed");
             }
@@ -124,7 +124,7 @@ class PublishedBallots {
         if (result == null) {
             throw notPublished("The result and the outcomes are available after the draw");
         }
-        if (file == BallotFile.Kind.RESULT) {
+        if (file == BallotFileKind.RESULT) {
             return new Edition("admissions", result, 1, Integer.MAX_VALUE);
         }
         return records.outcomes()
@@ -144,7 +144,7 @@ class PublishedBallots {
     }
 
     /// @param number the 0-based index of the chunk to read
-    private byte[] read(SaleId offer, BallotFile.Kind file, Edition edition, int number) {
+    private byte[] read(SaleId offer, BallotFileKind file, Edition edition, int number) {
         int before = number * edition.partsPerRead();
         int last = Math.min(before + edition.partsPerRead(), edition.partsMax());
         return parts.get(

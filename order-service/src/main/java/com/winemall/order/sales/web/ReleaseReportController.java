@@ -7,8 +7,8 @@ import com.winemall.firstcome.proof.AdmissionLog;
 import com.winemall.firstcome.proof.AdmissionReceipts;
 import com.winemall.firstcome.upkeep.PoolAudit;
 import com.winemall.firstcome.upkeep.PoolAudits;
-import com.winemall.order.sales.core.BallotFile;
-import com.winemall.order.sales.core.SaleStatus;
+import com.winemall.order.sales.core.ballot.BallotFileKind;
+import com.winemall.order.sales.core.sale.SaleStatus;
 import com.winemall.order.sales.entry.EntryHistory;
 import com.winemall.order.sales.entry.EntryHistory.Holder;
 import com.winemall.order.sales.entry.EntryHistory.PastEntry;
@@ -130,7 +130,7 @@ class ReleaseReportController {
     @GetMapping(path = "/{id}/admissions", produces = MediaType.APPLICATION_NDJSON_VALUE)
     ResponseEntity<StreamingResponseBody> admissions(@PathVariable UUID id, WebRequest request) {
         if (known.get(id).isBallot()) {
-            return ballots.download(new SaleId(id), BallotFile.Kind.RESULT, request);
+            return ballots.download(new SaleId(id), BallotFileKind.RESULT, request);
         }
         requireComplete(id);
         return Download.of(
@@ -154,7 +154,7 @@ class ReleaseReportController {
     @GetMapping(path = "/{id}/lots", produces = MediaType.APPLICATION_NDJSON_VALUE)
     ResponseEntity<StreamingResponseBody> lots(@PathVariable UUID id, WebRequest request) {
         if (known.get(id).isBallot()) {
-            return ballots.download(new SaleId(id), BallotFile.Kind.LIST, request);
+            return ballots.download(new SaleId(id), BallotFileKind.LIST, request);
         }
         requireComplete(id);
         return Download.of(
@@ -180,7 +180,7 @@ class ReleaseReportController {
         if (!known.get(id).isBallot()) {
             throw new ProblemException(SaleProblem.EVENT_NOT_FOUND, "Only a ballot has outcomes");
         }
-        return ballots.download(new SaleId(id), BallotFile.Kind.OUTCOMES, request);
+        return ballots.download(new SaleId(id), BallotFileKind.OUTCOMES, request);
     }
 
     /// Both logs reveal the secret of the lottery.

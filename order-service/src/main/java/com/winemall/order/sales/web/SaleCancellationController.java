@@ -4,7 +4,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.SaleId;
 import com.winemall.order.sales.RunSaleHandler;
 import com.winemall.order.sales.Sales;
-import com.winemall.order.sales.core.Sale;
+import com.winemall.order.sales.core.sale.Sale;
 import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.starter.web.StrictBody;

@@ -2,12 +2,12 @@ package com.winemall.order.sales.web;
 
 import com.winemall.contracts.ProductId;
 import com.winemall.order.orders.web.PaymentMethodForm;
-import com.winemall.order.sales.core.Beacon;
-import com.winemall.order.sales.core.Offer;
-import com.winemall.order.sales.core.Safeguards;
-import com.winemall.order.sales.core.SalePlan;
-import com.winemall.order.sales.core.SaleStatus;
-import com.winemall.order.sales.core.Tier;
+import com.winemall.order.sales.core.sale.Beacon;
+import com.winemall.order.sales.core.sale.Offer;
+import com.winemall.order.sales.core.sale.Safeguards;
+import com.winemall.order.sales.core.sale.SalePlan;
+import com.winemall.order.sales.core.sale.SaleStatus;
+import com.winemall.order.sales.core.sale.Tier;
 import com.winemall.starter.web.Patch;
 import com.winemall.starter.web.ProblemException;
 import io.swagger.v3.oas.annotations.media.Schema;

@@ -9,13 +9,13 @@ import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
-import com.winemall.contracts.Topics;
 import com.winemall.contracts.order.OrderEvent.PaymentExtended;
 import com.winemall.contracts.product.ProductCommand;
 import com.winemall.contracts.product.ProductCommand.ExtendHold;
 import com.winemall.contracts.reply.ExtensionReply.HoldExtended;
 import com.winemall.contracts.reply.ExtensionReply.HoldNotExtended;
 import com.winemall.contracts.reply.OrderReply;
+import com.winemall.contracts.topic.Topics;
 import com.winemall.order.Answer;
 import com.winemall.order.OrderServiceTest;
 import com.winemall.order.Shop;

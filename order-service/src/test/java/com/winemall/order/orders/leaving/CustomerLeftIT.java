@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.Topics;
+import com.winemall.contracts.topic.Topics;
 import com.winemall.contracts.user.Contact;
 import com.winemall.contracts.user.UserEvent;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
-import com.winemall.order.sales.core.Beacon;
+import com.winemall.order.sales.core.sale.Beacon;
 import com.winemall.settings.InvalidSetting;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -4,11 +4,11 @@ import static java.util.Comparator.comparingLong;
 
 import com.winemall.contracts.Message;
 import com.winemall.contracts.OrderId;
-import com.winemall.contracts.Topics;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.OrderCollected;
 import com.winemall.contracts.order.OrderEvent.OrderShipped;
 import com.winemall.contracts.order.OrderEvent.ShipmentWithdrawn;
+import com.winemall.contracts.topic.Topics;
 import com.winemall.product.stock.OpenOrders;
 import com.winemall.product.stock.OpenOrders.Progress;
 import com.winemall.starter.messaging.BatchListener;

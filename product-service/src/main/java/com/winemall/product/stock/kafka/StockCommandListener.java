@@ -1,9 +1,9 @@
 package com.winemall.product.stock.kafka;
 
-import com.winemall.contracts.Topic;
-import com.winemall.contracts.Topics;
 import com.winemall.contracts.product.ProductCommand;
 import com.winemall.contracts.product.StockCommand.ReserveStock;
+import com.winemall.contracts.topic.Topic;
+import com.winemall.contracts.topic.Topics;
 import com.winemall.product.stock.StockCommandHandler;
 import com.winemall.starter.database.dataloss.DataLosses;
 import com.winemall.starter.messaging.Outgoing;

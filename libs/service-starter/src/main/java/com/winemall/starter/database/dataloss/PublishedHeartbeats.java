@@ -1,7 +1,7 @@
 package com.winemall.starter.database.dataloss;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.winemall.contracts.Topics;
+import com.winemall.contracts.topic.Topics;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;

@@ -6,7 +6,7 @@ import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.instant;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
-import com.winemall.contracts.Topic;
+import com.winemall.contracts.topic.Topic;
 import com.winemall.starter.messaging.MessageCodec;
 import com.winemall.starter.messaging.Outgoing;
 import java.sql.ResultSet;

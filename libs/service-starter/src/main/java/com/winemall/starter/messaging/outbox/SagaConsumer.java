@@ -1,6 +1,6 @@
 package com.winemall.starter.messaging.outbox;
 
-import com.winemall.contracts.Topics;
+import com.winemall.contracts.topic.Topics;
 
 /// The consumer groups that the messages of a saga pass through.
 public enum SagaConsumer {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import com.winemall.contracts.Topics;
+import com.winemall.contracts.topic.Topics;
 import com.winemall.starter.Outage;
 import com.winemall.test.Backends;
 import com.winemall.test.NeedsBackends;

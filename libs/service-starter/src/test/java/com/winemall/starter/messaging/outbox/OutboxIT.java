@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.winemall.contracts.CustomerId;
-import com.winemall.contracts.Topic;
-import com.winemall.contracts.Topics;
+import com.winemall.contracts.topic.Topic;
+import com.winemall.contracts.topic.Topics;
 import com.winemall.contracts.user.UserEvent;
 import com.winemall.contracts.user.UserEvent.CustomerLeft;
 import com.winemall.starter.messaging.MessageCodec;

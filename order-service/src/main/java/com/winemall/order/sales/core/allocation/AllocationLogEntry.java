@@ -1,0 +1,57 @@
+package com.winemall.order.sales.core.allocation;
+
+import com.fasterxml.jackson.annotation.JsonValue;
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.OrderId;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/// A line of an allocation's log, which is only ever added to.
+///
+/// @param requestKey the idempotency key of the request that took a share
+/// @param staff the name of the staff member who performed the action
+public record AllocationLogEntry(
+        Instant at,
+        Action action,
+        @Nullable CustomerId customerId,
+        int quantity,
+        @Nullable OrderId orderId,
+        @Nullable String requestKey,
+        @Nullable String staff) {
+
+    public enum Action {
+        ALLOTTED,
+        /// A customer was put on the list, or got another quantity.
+        LISTED,
+        UNLISTED,
+        OPENED,
+        /// An order for a share.
+        TAKEN,
+        DECLINED,
+        REQUESTED,
+        REMINDED,
+        /// With the units that were not taken.
+        ENDED,
+        /// An order for an allocation request.
+        GRANTED,
+        /// An order that staff placed for a customer.
+        GIVEN,
+        RETURNED;
+
+        private static final String REQUESTED_ON_THE_WIRE = "WISHED";
+
+        /// Reads what [#toString] writes.
+        ///
+        /// @throws IllegalArgumentException for any other text
+        public static Action of(String text) {
+            return text.equals(REQUESTED_ON_THE_WIRE) ? REQUESTED : valueOf(text);
+        }
+
+        /// Returns the name that the HTTP API and the table have. Use it instead of `name()`.
+        @JsonValue
+        @Override
+        public String toString() {
+            return this == REQUESTED ? REQUESTED_ON_THE_WIRE : name();
+        }
+    }
+}

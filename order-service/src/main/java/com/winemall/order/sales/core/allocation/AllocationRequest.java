@@ -1,0 +1,27 @@
+package com.winemall.order.sales.core.allocation;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.SaleId;
+import java.time.Instant;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/// A customer's request for more units than a release allows. In an allocation, such a request is
+/// part of the [Share]. The HTTP API and the tables call it a wish.
+///
+/// @param granted the units granted; null until the request is granted
+/// @param orderId the ID of the order for the granted units
+public record AllocationRequest(
+        UUID id,
+        SaleId eventId,
+        CustomerId customerId,
+        int quantity,
+        Instant requestedAt,
+        @Nullable Integer granted,
+        @Nullable OrderId orderId) {
+
+    public AllocationRequest granted(int units, OrderId order) {
+        return new AllocationRequest(id, eventId, customerId, quantity, requestedAt, units, order);
+    }
+}

@@ -1,0 +1,41 @@
+package com.winemall.order.sales.core.ballot;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.SaleId;
+import com.winemall.firstcome.pool.Lottery;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// What one customer asks of a ballot.
+///
+/// @param person the hash that stands for the customer in the published files
+/// @param units the units requested per item, in offer order; 0 for none
+/// @param exclusion the exclusion by staff, or null. An excluded entry stays in the list but gets
+///   no lot
+public record BallotEntry(
+        CustomerId customerId,
+        String person,
+        List<Integer> units,
+        boolean acceptsFewer,
+        @Nullable Exclusion exclusion) {
+
+    public static BallotEntry of(
+            SaleId offer, CustomerId customer, List<Integer> units, boolean acceptsFewer) {
+        return new BallotEntry(
+                customer,
+                Lottery.pseudonym(offer.value(), customer.value()),
+                units,
+                acceptsFewer,
+                null);
+    }
+
+    public boolean excluded() {
+        return exclusion != null;
+    }
+
+    /// Both values are absent if version 1.0.0 has excluded the entry.
+    ///
+    /// @param reason the words of staff, which only the entry's customer gets
+    public record Exclusion(@Nullable String reason, @Nullable Instant at) {}
+}

@@ -1,0 +1,8 @@
+package com.winemall.order.sales.core.ballot;
+
+/// The files that a ballot publishes (docs/admission-log.md).
+public enum BallotFileKind {
+    LIST,
+    RESULT,
+    OUTCOMES
+}

@@ -1,0 +1,72 @@
+package com.winemall.order.sales.core.ballot;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.OrderId;
+import com.winemall.contracts.SaleId;
+import com.winemall.order.sales.core.sale.Sale;
+import org.jspecify.annotations.Nullable;
+
+/// The chance of one entry for one wine.
+///
+/// @param score the lowest comes first
+/// @param units the units requested
+/// @param place the 1-based draw position; 0 for a lot scored by version 1.0.0 until it is ranked
+/// @param won the units in the published result
+/// @param granted the units of its order. They differ from `won` if the shop has lost bottles, or
+///   if the lot was the next one when units came back
+/// @param passed whether the lot can get nothing more, because its customer has won enough wines or
+///   has deleted the account
+public record BallotLot(
+        SaleId itemId,
+        String score,
+        CustomerId customerId,
+        int units,
+        boolean acceptsFewer,
+        int place,
+        int won,
+        int granted,
+        boolean passed,
+        @Nullable OrderId orderId) {
+
+    /// Returns how many of the free units the customer takes.
+    public int takesOf(int free) {
+        return acceptsFewer || units <= free ? Math.clamp(free, 0, units) : 0;
+    }
+
+    /// Returns the units of the win that the lot did not get, because bottles broke or were sold at
+    /// the counter after the list had closed.
+    public int lost(Sale item) {
+        return item.cancellation() == null ? Math.max(0, won - granted) : 0;
+    }
+
+    public BallotLot ranked(int rank, int prize) {
+        return new BallotLot(
+                itemId, score, customerId, units, acceptsFewer, rank, prize, prize, false, null);
+    }
+
+    public BallotLot granting(int quantity) {
+        return with(quantity, false, null);
+    }
+
+    public BallotLot passedOver() {
+        return with(0, true, null);
+    }
+
+    public BallotLot ordered(OrderId order) {
+        return with(granted, false, order);
+    }
+
+    private BallotLot with(int quantity, boolean isPassed, @Nullable OrderId order) {
+        return new BallotLot(
+                itemId,
+                score,
+                customerId,
+                units,
+                acceptsFewer,
+                place,
+                won,
+                quantity,
+                isPassed,
+                order);
+    }
+}

@@ -1,0 +1,25 @@
+package com.winemall.order.sales.core.ballot;
+
+/// What the file of a ballot's outcomes has said about a lot so far.
+///
+/// @param held the units that the lot has now
+/// @param writtenOff the units written off; defined in [WonOrder], as are `shopsFault` and
+///   `givenUp`
+public record LotOutcome(Stage stage, int held, int writtenOff, int shopsFault, int givenUp) {
+
+    /// Returns the outcome of a lot that the file has not named yet.
+    public static LotOutcome asDrawn(BallotLot lot) {
+        return withoutOrder(Stage.DRAWN, lot.won());
+    }
+
+    public static LotOutcome withoutOrder(Stage stage, int held) {
+        return new LotOutcome(stage, held, 0, 0, 0);
+    }
+
+    public enum Stage {
+        DRAWN,
+        PASSED_OVER,
+        ORDERED,
+        PAID
+    }
+}

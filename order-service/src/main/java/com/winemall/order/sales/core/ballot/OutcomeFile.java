@@ -1,0 +1,25 @@
+package com.winemall.order.sales.core.ballot;
+
+import com.winemall.order.sales.core.sale.Shrinkage;
+import java.util.List;
+
+/// How far the file of a ballot's outcomes is written. `BallotOutcomes` adds to it.
+///
+/// @param lastHash the hash of the last line; empty for an empty file
+/// @param wines what the file has said about each item so far
+public record OutcomeFile(int lines, String lastHash, List<Wine> wines) {
+
+    /// @param units the units that are free, held by lots, or written off by their orders
+    /// @param writtenOff the total of the wine's [Shrinkage]
+    /// @param soldAtCounter the total of the wine's [Shrinkage]
+    public record Wine(int units, int writtenOff, int soldAtCounter, boolean closed) {
+
+        public static Wine of(Shrinkage lost, int units, boolean closed) {
+            return new Wine(units, lost.writtenOff(), lost.taken() + lost.lacking(), closed);
+        }
+
+        public Wine without(int shelved) {
+            return new Wine(units - shelved, writtenOff, soldAtCounter, closed);
+        }
+    }
+}

@@ -1,0 +1,35 @@
+package com.winemall.order.sales.core.ballot;
+
+import com.winemall.contracts.CancelReason;
+import com.winemall.order.orders.core.order.OrderStatus;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/// The order of a lot, with the units of that lot's wine.
+///
+/// @param reason the cancellation reason; null until the order ends
+/// @param quantity the line quantity, which an ended order retains
+/// @param writtenOff the units removed from the order and not restocked
+/// @param shopsFault the units removed through no choice of the customer
+/// @param givenUp the units refunded at the customer's request
+/// @param unitsKept the units that product-service has not taken back from the order
+public record WonOrder(
+        OrderStatus status,
+        @Nullable CancelReason reason,
+        Instant placedAt,
+        Instant updatedAt,
+        int quantity,
+        int writtenOff,
+        int shopsFault,
+        int givenUp,
+        int unitsKept) {
+
+    int held() {
+        return status.isEnded() ? 0 : quantity;
+    }
+
+    /// Returns whether the units that the order has given up can go to another lot.
+    public boolean isSettled() {
+        return unitsKept == held() + writtenOff;
+    }
+}

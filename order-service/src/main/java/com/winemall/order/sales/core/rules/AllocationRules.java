@@ -1,0 +1,416 @@
+package com.winemall.order.sales.core.rules;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.order.sales.core.allocation.AllocationLogEntry.Action;
+import com.winemall.order.sales.core.allocation.AllocationOrder;
+import com.winemall.order.sales.core.allocation.Share;
+import com.winemall.order.sales.core.sale.SalePlan;
+import com.winemall.order.sales.core.sale.SaleRefusal;
+import com.winemall.order.sales.core.sale.SaleStatus;
+import com.winemall.order.sales.core.sale.SaleTimes;
+import com.winemall.order.sales.core.shares.AllocationBalances;
+import com.winemall.order.sales.core.shares.AllocationChanges;
+import com.winemall.order.sales.core.shares.AllocationOrderResult;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// An allocation admits the customers on the merchant's list. These are the rules that need the
+/// whole list of one wine; what one customer does with a share is in `LockedShare`. All wines of an
+/// offer have the same times, and share their [AllocationMails].
+public final class AllocationRules implements AdmissionRules {
+
+    /// The reminder is sent this long before the end, but not before half of the time has passed.
+    private static final Duration REMINDER_LEAD = Duration.ofHours(24);
+
+    private final LockedSale sale;
+    private final AllocationChanges list;
+    private @Nullable AllocationBalances holdings;
+
+    AllocationRules(LockedSale sale) {
+        this.sale = sale;
+        this.list = new AllocationChanges(sale.effects, sale.context, this::holdings);
+    }
+
+    /// Returns the list and its orders, which are read when a rule first needs them.
+    public AllocationBalances holdings() {
+        if (holdings == null) {
+            holdings = sale.records.holdings();
+        }
+        return holdings;
+    }
+
+    // The merchant's commands.
+
+    Optional<SaleRefusal> whyNotReplacedBy(SequencedMap<CustomerId, Integer> quantities) {
+        if (sale.isOver()) {
+            return SaleRefusal.wrongStatus("The list cannot change after the end");
+        }
+        int index = 0;
+        int wanted = holdings().units(it -> it.action() == Action.TAKEN && it.hasUnits());
+        for (var row : quantities.entrySet()) {
+            int taken = holdings().drawn(row.getKey(), Action.TAKEN);
+            if (row.getValue() < taken) {
+                return Optional.of(new SaleRefusal.LessThanTaken(index, taken));
+            }
+            wanted += row.getValue() - taken;
+            index++;
+        }
+        int most = sale.plan.quantity() - holdings().given();
+        return wanted > most
+                ? Optional.of(new SaleRefusal.TooFewUnits(wanted, most))
+                : Optional.empty();
+    }
+
+    /// Replaces the list. Customers whose quantity changes after the offers were sent are told. A
+    /// customer who is left out keeps what was ordered, and can neither take nor request any more.
+    ///
+    /// @param quantities a column of a [NewAllocationList] that [#whyNotReplacedBy] has accepted
+    void replace(SequencedMap<CustomerId, Integer> quantities, String staff) {
+        List<Share> next = new ArrayList<>();
+        for (var row : quantities.entrySet()) {
+            var before = holdings().shareOf(row.getKey());
+            next.add(
+                    before == null
+                            ? Share.of(row.getKey(), next.size(), row.getValue())
+                            : before.listed(next.size(), row.getValue()));
+        }
+        List<Share> dropped = new ArrayList<>();
+        for (var share : holdings().shares()) {
+            var customer = share.customerId();
+            if (quantities.containsKey(customer)) {
+                continue;
+            }
+            if (holdings().last(customer, AllocationOrder::hasUnits).isPresent()) {
+                next.add(share.unlisted(next.size(), holdings().drawn(customer, Action.TAKEN)));
+            } else {
+                dropped.add(share);
+            }
+        }
+        dropped.forEach(share -> unlist(share.customerId(), staff));
+        next.forEach(share -> list(share, staff));
+    }
+
+    private void list(Share share, @Nullable String staff) {
+        var before = holdings().shareOf(share.customerId());
+        list.put(share);
+        if (share.removed()) {
+            // This customer has an order. The mail about a withdrawn offer would say that nothing
+            // is owed.
+            if (before != null && !before.removed()) {
+                list.note(Action.UNLISTED, share.customerId(), 0, staff);
+            }
+        } else if (before == null || before.removed() || before.quantity() != share.quantity()) {
+            list.note(Action.LISTED, share.customerId(), share.quantity(), staff);
+            offer(share);
+        }
+    }
+
+    private void unlist(CustomerId customer, String staff) {
+        list.remove(customer);
+        list.note(Action.UNLISTED, customer, 0, staff);
+        withdrawOffer(customer);
+    }
+
+    private void withdrawOffer(CustomerId customer) {
+        if (areOffersOut()) {
+            mails().withdraw(customer);
+        }
+    }
+
+    /// Places an order for a customer, of units that no share and no order has.
+    public AllocationOrderResult give(CustomerId customer, int quantity, String staff) {
+        if (sale.current().cancellation() != null) {
+            return new AllocationOrderResult.Refused(
+                    new SaleRefusal.WrongStatus("The allocation was cancelled"));
+        }
+        if (!sale.status.hasUnits()) {
+            return new AllocationOrderResult.Refused(
+                    new SaleRefusal.WrongStatus("The allocation has no units"));
+        }
+        if (quantity > free()) {
+            return new AllocationOrderResult.Refused(new SaleRefusal.TooFewUnits(quantity, free()));
+        }
+        if (holdings().shareOf(customer) == null) {
+            list.put(Share.of(customer, holdings().shares().size(), 0));
+        }
+        var draw = list.draw(sale.current(), Action.GIVEN, customer, quantity, staff);
+        sale.closing().reconsiderKeptUnits();
+        return new AllocationOrderResult.Placed(draw);
+    }
+
+    // The steps of the sale's life.
+
+    /// An allocation needs its units from the start, because staff may give some by hand.
+    @Override
+    public Instant allotsAt() {
+        return Instant.EPOCH;
+    }
+
+    @Override
+    public void allotted() {
+        list.note(Action.ALLOTTED, null, sale.plan.quantity(), null);
+    }
+
+    @Override
+    public void grown(int moreUnits) {
+        allotted();
+    }
+
+    /// Staff lower the shares first if the list has promised these units.
+    @Override
+    public Optional<SaleRefusal> shrink(int fewerUnits) {
+        if (fewerUnits > free()) {
+            return Optional.of(new SaleRefusal.LessThanPromised(sale.plan.quantity() - free()));
+        }
+        list.note(Action.ALLOTTED, null, sale.plan.quantity() - fewerUnits, null);
+        return Optional.empty();
+    }
+
+    /// Units that an order has leave the plan when that order has ended.
+    @Override
+    public int lose(int units) {
+        if (!sale.status.isOver()) {
+            lowerShares(units - free());
+        }
+        int lost = Math.clamp(free(), 0, units);
+        if (lost > 0) {
+            list.note(Action.ALLOTTED, null, sale.plan.quantity() - lost, null);
+        }
+        return lost;
+    }
+
+    /// Takes units that are not ordered from declined shares, and then from the end of the list.
+    private void lowerShares(int units) {
+        int needed = units;
+        var shares = new ArrayList<>(holdings().shares().reversed());
+        shares.sort(Comparator.comparing(it -> !it.declined() && !it.hasLeft()));
+        for (var share : shares) {
+            int fewer =
+                    Math.min(
+                            needed,
+                            share.quantity() - holdings().drawn(share.customerId(), Action.TAKEN));
+            if (fewer > 0) {
+                list(share.without(fewer), null);
+                needed -= fewer;
+            }
+        }
+    }
+
+    /// Moves the end by the closed days since the offers were sent, or since now if they are about
+    /// to be. Customers who have not decided get their offer again, with the new end.
+    @Override
+    public void skipClosedDays() {
+        var closed = sale.context.closedDays();
+        var since = Objects.requireNonNullElse(sale.offers.countFrom(), firstOfferedAt());
+        if (sale.now.isBefore(sale.plan.startsAt()) || !closed.lastEnd().isAfter(since)) {
+            return;
+        }
+        var end = closed.postpone(sale.plan.endsAt(), since);
+        for (var item : sale.offer.items()) {
+            item.offers = item.offers.countingFrom(closed.lastEnd());
+            if (end.isAfter(item.plan.endsAt())) {
+                item.list().setPlan(item.plan.between(item.plan.startsAt(), end));
+                item.list().tellLaterEnd();
+            }
+        }
+    }
+
+    /// Returns the current time if no wine has been offered yet.
+    private Instant firstOfferedAt() {
+        return sale.offer.items().stream()
+                .map(it -> Objects.requireNonNullElse(it.offers.sentAt(), sale.now))
+                .min(Comparator.naturalOrder())
+                .orElseThrow();
+    }
+
+    @Override
+    public Instant keepTimes() {
+        if (sale.offers.sentAt() == null) {
+            if (sale.now.isBefore(sale.plan.startsAt())) {
+                return sale.plan.startsAt();
+            }
+            if (isAnotherWineComing()) {
+                return sale.now.plus(SaleTimes.RETURN_INTERVAL);
+            }
+            sendFirstOffers();
+            mails().offerAllWines();
+        }
+        if (!sale.offers.reminded() && !sale.now.isBefore(reminderTime())) {
+            setReminded(true);
+            mails().remind();
+        }
+        return sale.offers.reminded() ? sale.plan.endsAt() : reminderTime();
+    }
+
+    /// The offers wait for product-service's answer about each wine, so that one mail names all.
+    /// They do not wait for a wine that is known to lack bottles.
+    private boolean isAnotherWineComing() {
+        return sale.offer.items().stream()
+                .anyMatch(it ->
+                        it.status.compareTo(SaleStatus.OPEN) < 0 && it.current().missing() == 0);
+    }
+
+    void sendFirstOffers() {
+        if (sale.status == SaleStatus.OPEN && sale.offers.sentAt() == null) {
+            sale.offers = sale.offers.sent(sale.now);
+            list.note(Action.OPENED, null, holdings().listed(), null);
+            holdings().shares().forEach(this::offer);
+        }
+    }
+
+    /// Sends these customers their offers again, because the first ones were lost.
+    public void offerAgain(Set<CustomerId> customers) {
+        if (!sale.isOver()) {
+            holdings().shares().stream()
+                    .filter(it -> customers.contains(it.customerId()))
+                    .forEach(this::offer);
+        }
+    }
+
+    private void offer(Share share) {
+        if (areOffersOut() && !share.removed()) {
+            mails().offer(share.customerId());
+        }
+    }
+
+    private Instant reminderTime() {
+        var end = sale.plan.endsAt();
+        var half = Duration.between(firstOfferedAt(), end).dividedBy(2);
+        return end.minus(Collections.min(List.of(half, REMINDER_LEAD)));
+    }
+
+    /// Returns the customers who can still take units of this wine, and have not declined them.
+    Stream<CustomerId> undecided() {
+        return areOffersOut() ? openShares().stream().map(Share::customerId) : Stream.empty();
+    }
+
+    void reminded(CustomerId customer, int quantity) {
+        list.note(Action.REMINDED, customer, quantity, null);
+    }
+
+    @Override
+    public Optional<SaleRefusal> whyNotChangedTo(SalePlan next) {
+        var plan = sale.plan;
+        boolean keepsOffers =
+                next.name().equals(plan.name())
+                        && next.startsAt().equals(plan.startsAt())
+                        && !next.endsAt().isBefore(plan.endsAt());
+        if (areOffersOut() && !keepsOffers) {
+            return SaleRefusal.wrongStatus(
+                    "The offers were sent: name and start stay, and the end can only be later");
+        }
+        int listed = holdings().listed();
+        return sale.status == SaleStatus.SCHEDULED && next.quantity() < listed
+                ? Optional.of(new SaleRefusal.TooFewUnits(listed, next.quantity()))
+                : Optional.empty();
+    }
+
+    @Override
+    public Optional<SaleRefusal> adjustTo(SalePlan next) {
+        boolean isMoved = !next.endsAt().equals(sale.plan.endsAt());
+        setPlan(next.withQuantity(sale.plan.quantity()));
+        if (isMoved) {
+            tellLaterEnd();
+        }
+        return Optional.empty();
+    }
+
+    /// Sends the offers again with the new end, before which customers are also reminded again.
+    private void tellLaterEnd() {
+        setReminded(false);
+        openShares().forEach(this::offer);
+    }
+
+    /// Returns the shares to which the end matters, because they have units left to take.
+    private List<Share> openShares() {
+        return holdings().shares().stream()
+                .filter(it -> !it.declined() && !it.removed() && !it.hasLeft())
+                .filter(it -> holdings().left(it.customerId()) > 0)
+                .toList();
+    }
+
+    @Override
+    public Optional<SaleRefusal> openNow() {
+        setPlan(
+                sale.plan.between(
+                        SaleTimes.earlier(sale.plan.startsAt(), sale.now), sale.plan.endsAt()));
+        return Optional.empty();
+    }
+
+    @Override
+    public void closeNow() {
+        // Customers were promised more time. A cancellation has a mail of its own.
+        if (!sale.isOver() && sale.current().cancellation() == null) {
+            openShares().forEach(it -> withdrawOffer(it.customerId()));
+        }
+        var plan = sale.plan;
+        setPlan(
+                plan.between(
+                        SaleTimes.earlier(plan.startsAt(), sale.now),
+                        SaleTimes.earlier(plan.endsAt(), sale.now)));
+    }
+
+    @Override
+    public boolean storesAdmissionsLater() {
+        return false;
+    }
+
+    @Override
+    public void settled() {
+        list.note(Action.ENDED, null, free(), null);
+    }
+
+    /// The units of an unpaid order come back, and may then go to an allocation request.
+    @Override
+    public boolean awaitsOrders() {
+        return !holdings().isSettled();
+    }
+
+    @Override
+    public int free() {
+        return holdings().free(sale.current());
+    }
+
+    @Override
+    public void returned(int units) {
+        list.note(Action.RETURNED, null, units, null);
+    }
+
+    @Override
+    public Optional<SaleRefusal> withdraw(String staff) {
+        holdings().shares().forEach(share -> unlist(share.customerId(), staff));
+        return Optional.empty();
+    }
+
+    void grant(CustomerId customer, int quantity) {
+        list.draw(sale.current(), Action.GRANTED, customer, quantity, null);
+    }
+
+    AllocationMails mails() {
+        return sale.offer.listMails;
+    }
+
+    boolean areOffersOut() {
+        return sale.status == SaleStatus.OPEN && sale.offers.sentAt() != null;
+    }
+
+    private void setReminded(boolean reminded) {
+        sale.offer.items().forEach(it -> it.offers = it.offers.withReminder(reminded));
+    }
+
+    /// An allocation shows its customers the times at which it really starts and ends.
+    private void setPlan(SalePlan next) {
+        sale.plan = next;
+        sale.opensAt = next.startsAt();
+    }
+}

@@ -1,0 +1,272 @@
+package com.winemall.order.sales.core.rules;
+
+import com.winemall.contracts.CommandId;
+import com.winemall.contracts.SaleId;
+import com.winemall.contracts.product.AllotmentCommand;
+import com.winemall.contracts.product.AllotmentCommand.AllotStock;
+import com.winemall.contracts.product.AllotmentCommand.EarmarkStock;
+import com.winemall.contracts.product.AllotmentCommand.PromiseAllotment;
+import com.winemall.contracts.product.AllotmentCommand.ReduceAllotment;
+import com.winemall.contracts.product.AllotmentCommand.ReturnAllotment;
+import com.winemall.contracts.reply.AllotmentReply;
+import com.winemall.contracts.reply.AllotmentReply.AllotmentReduced;
+import com.winemall.contracts.reply.AllotmentReply.AllotmentRejected;
+import com.winemall.contracts.reply.AllotmentReply.AllotmentReturned;
+import com.winemall.contracts.reply.AllotmentReply.AllotmentTaken;
+import com.winemall.contracts.reply.AllotmentReply.EarmarkTaken;
+import com.winemall.contracts.reply.AllotmentReply.StockAllotted;
+import com.winemall.contracts.reply.AllotmentReply.StockEarmarked;
+import com.winemall.order.sales.core.sale.SaleStatus;
+import com.winemall.order.sales.core.sale.SaleTimes;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// Asks product-service for the units of a sale, and applies its replies. A repeated command has
+/// the same id.
+public record AllotmentRules(LockedSale sale) {
+
+    void requestUnits() {
+        if (sale.isOver()) {
+            sale.closing().end();
+        } else if (sale.status == SaleStatus.ALLOTTING) {
+            ask(allotStock());
+        } else if (sale.now.isBefore(allotsAt())) {
+            earmark();
+        } else {
+            allot();
+        }
+    }
+
+    /// Asks product-service again for the units that the sale should have, because that service has
+    /// lost the first request.
+    public void repeatRequest() {
+        switch (sale.status) {
+            case SCHEDULED -> {
+                newRequest();
+                earmark();
+            }
+            case OPEN, CLOSING, SETTLED, KEPT -> {
+                sale.requests++;
+                sale.effects.commands().add(allotStock());
+                if (sale.shrinkage.givenUp() > 0) {
+                    sale.effects.commands().add(reduceAllotment());
+                }
+            }
+            case ALLOTTING -> sale.effects.commands().add(allotStock());
+            case RETURNING, CLOSED -> sale.effects.commands().add(returnAllotment());
+        }
+    }
+
+    /// Returns the command that tells product-service what an allocation has promised, if the rules
+    /// of this transaction may have changed that. After the end, only orders have a claim.
+    public Optional<AllotmentCommand> promise() {
+        if (sale.effects.log().isEmpty() || !sale.status.hasUnits()) {
+            return Optional.empty();
+        }
+        int promised = sale.status.isOver() ? 0 : sale.plan.quantity() - sale.admission.free();
+        var id = new CommandId(sale.id + "/promise/" + sale.now.toEpochMilli() + "/" + promised);
+        return Optional.of(new PromiseAllotment(id, sale.id, promised, sale.now));
+    }
+
+    /// Applies a reply of product-service.
+    ///
+    /// @return false if it is repeated or answers an earlier request; nothing has changed then
+    public boolean apply(AllotmentReply reply) {
+        if (!awaits(reply)) {
+            return false;
+        }
+        switch (reply) {
+            case StockEarmarked earmarked -> earmarked(earmarked.quantity());
+            case StockAllotted allotted when sale.status == SaleStatus.ALLOTTING ->
+                    allotted(allotted);
+            case StockAllotted allotted -> grown(allotted.quantity() - sale.shrinkage.units());
+            case EarmarkTaken taken -> new CounterSaleRules(sale).apply(taken);
+            case AllotmentTaken taken -> new CounterSaleRules(sale).apply(taken);
+            case AllotmentReduced _ -> sale.shrinkage = sale.shrinkage.asConfirmed();
+            case AllotmentRejected rejected ->
+                    rejected(rejected.available() - sale.shrinkage.units());
+            case AllotmentReturned returned -> {
+                sale.status = SaleStatus.CLOSED;
+                sale.dueAt = null;
+                sale.admission.returned(returned.quantity());
+            }
+        }
+        return true;
+    }
+
+    private boolean awaits(AllotmentReply reply) {
+        if (reply instanceof AllotmentReduced reduced) {
+            return !sale.shrinkage.confirmed() && reduced.quantity() >= sale.shrinkage.givenUp();
+        }
+        if (reply instanceof AllotmentTaken taken) {
+            return taken.quantity() > sale.shrinkage.taken() + sale.shrinkage.lacking();
+        }
+        return switch (sale.status) {
+            case SCHEDULED -> answers(reply, earmarkStock());
+            case ALLOTTING -> answers(reply, allotStock());
+            // The units that a sale has ever got only grow, so any answer with more is true.
+            case OPEN, CLOSING ->
+                    reply instanceof StockAllotted allotted
+                            ? allotted.quantity() > sale.plan.quantity() + sale.shrinkage.units()
+                                    && (sale.status == SaleStatus.OPEN || sale.growsTo != null)
+                            : sale.growsTo != null && answers(reply, allotStock());
+            case RETURNING -> answers(reply, returnAllotment());
+            case SETTLED, KEPT, CLOSED -> false;
+        };
+    }
+
+    private static boolean answers(AllotmentReply reply, AllotmentCommand command) {
+        return reply.commandId().equals(command.commandId());
+    }
+
+    /// The larger number counts, because replies can arrive out of order. While units are missing,
+    /// the sale asks again now and then, in case the news of more units is lost.
+    private void earmarked(int units) {
+        sale.available = sale.available == null ? units : Math.max(sale.available, units);
+        if (sale.available < sale.plan.quantity()) {
+            dueBeforeNextStage(SaleTimes.ALLOTMENT_RETRY_DELAY);
+        } else if (sale.now.isBefore(allotsAt())) {
+            sale.dueAt = allotsAt();
+        } else {
+            requestUnits();
+        }
+    }
+
+    private void allotted(StockAllotted reply) {
+        sale.plan = sale.plan.pricedAt(reply.price());
+        sale.wine = reply.wine();
+        sale.unitMl = reply.unitMl();
+        sale.status = SaleStatus.OPEN;
+        sale.offer.items().forEach(it -> it.opensAt = sale.opensAt);
+        sale.available = null;
+        sale.admission.allotted();
+        sale.keepOpen();
+    }
+
+    private void grown(int quantity) {
+        int more = quantity - sale.plan.quantity();
+        sale.plan = sale.plan.withQuantity(quantity);
+        sale.growsTo = sale.growsTo != null && sale.growsTo > quantity ? sale.growsTo : null;
+        sale.admission.grown(more);
+        goOnWithUnits();
+    }
+
+    /// A sale that could not grow goes on with the units that it has. One that has none returns to
+    /// its plan, and keeps the units that there are from other buyers.
+    private void rejected(int units) {
+        sale.available = units;
+        if (sale.status == SaleStatus.ALLOTTING) {
+            sale.status = SaleStatus.SCHEDULED;
+            sale.opensAt = opening();
+            // The news of more units will carry the id of this command.
+            sale.effects.commands().add(earmarkStock());
+            dueBeforeNextStage(SaleTimes.ALLOTMENT_RETRY_DELAY);
+        } else {
+            sale.growsTo = null;
+            goOnWithUnits();
+        }
+    }
+
+    private void goOnWithUnits() {
+        if (sale.status == SaleStatus.OPEN) {
+            sale.keepOpen();
+        } else {
+            sale.closing().keepClosing();
+        }
+    }
+
+    /// An item that lacked units joins an open offer as soon as it has them.
+    private Instant allotsAt() {
+        return sale.offer.openItem().isPresent() ? Instant.EPOCH : sale.admission.allotsAt();
+    }
+
+    /// Returns the planned start, unless an operator has opened the other items earlier. That
+    /// changes the planned start of an allocation itself.
+    Instant opening() {
+        return sale.offer
+                .openItem()
+                .filter(it -> !it.stored().isAllocation())
+                .map(it -> it.opensAt)
+                .orElse(sale.plan.startsAt());
+    }
+
+    void earmark() {
+        sale.effects.commands().add(earmarkStock());
+        dueBeforeNextStage(SaleTimes.ANSWER_TIMEOUT);
+    }
+
+    void allot() {
+        sale.status = SaleStatus.ALLOTTING;
+        sale.requests++;
+        ask(allotStock());
+    }
+
+    void newRequest() {
+        sale.requests++;
+        sale.available = null;
+    }
+
+    void ask(AllotmentCommand command) {
+        sale.effects.commands().add(command);
+        sale.dueAt = sale.now.plus(SaleTimes.ANSWER_TIMEOUT);
+    }
+
+    /// Makes a planned sale due after a delay, but no later than its allotment or its end.
+    private void dueBeforeNextStage(Duration delay) {
+        var allotsAt = allotsAt();
+        sale.dueAt =
+                SaleTimes.earlier(
+                        sale.now.plus(delay),
+                        sale.now.isBefore(allotsAt) ? allotsAt : sale.plan.endsAt());
+    }
+
+    private AllotmentCommand earmarkStock() {
+        return new EarmarkStock(
+                new CommandId(sale.id + "/earmark/" + sale.requests),
+                sale.id,
+                sale.requests,
+                sale.plan.productId(),
+                sale.plan.quantity(),
+                otherOfferId());
+    }
+
+    AllotmentCommand allotStock() {
+        int quantity =
+                Objects.requireNonNullElse(sale.growsTo, sale.plan.quantity())
+                        + sale.shrinkage.units();
+        return new AllotStock(
+                new CommandId(sale.id + "/allotment/" + sale.requests),
+                sale.id,
+                sale.plan.productId(),
+                quantity,
+                sale.plan.price(),
+                otherOfferId());
+    }
+
+    /// Returns null for the first item, whose id is that of the offer.
+    private @Nullable SaleId otherOfferId() {
+        var offerId = sale.current().item().offerId();
+        return offerId.equals(sale.id) ? null : offerId;
+    }
+
+    AllotmentCommand reduceAllotment() {
+        return new ReduceAllotment(
+                new CommandId(sale.id + "/reduction/" + sale.shrinkage.givenUp()),
+                sale.id,
+                sale.shrinkage.givenBack(),
+                sale.shrinkage.writtenOff(),
+                sale.shrinkage.reason());
+    }
+
+    /// Repeats what was written off, so that it does not go on sale if this command arrives first.
+    AllotmentCommand returnAllotment() {
+        return new ReturnAllotment(
+                new CommandId(sale.id + "/return"),
+                sale.id,
+                sale.leftover.itemId(),
+                sale.shrinkage.writtenOff() == 0 ? null : sale.shrinkage.writtenOff());
+    }
+}

@@ -1,0 +1,99 @@
+package com.winemall.order.sales.core.rules;
+
+import com.winemall.order.sales.core.sale.Leftover;
+import com.winemall.order.sales.core.sale.SaleRefusal;
+import com.winemall.order.sales.core.sale.SaleStatus;
+import com.winemall.order.sales.core.sale.SaleTimes;
+import java.util.Optional;
+
+/// Takes a sale from its end to the return of its units: it waits for the orders of all admissions,
+/// grants allocation requests, and hands out the rest.
+public record ClosingRules(LockedSale sale) {
+
+    /// Chooses where the units go that neither admissions nor allocation requests have taken.
+    public Optional<SaleRefusal> choose(Leftover next) {
+        if (sale.hasReturnedUnits()) {
+            return SaleRefusal.wrongStatus("The rest has left the sale");
+        }
+        if (sale.cancellation != null) {
+            return SaleRefusal.wrongStatus(
+                    "The sale was cancelled, so its rest goes back to the stock");
+        }
+        sale.leftover = next;
+        reconsiderKeptUnits();
+        return Optional.empty();
+    }
+
+    void end() {
+        if (sale.status == SaleStatus.OPEN) {
+            sale.status = SaleStatus.CLOSING;
+            keepClosing();
+        } else {
+            returnUnits();
+        }
+    }
+
+    /// Units that an allocation has asked for are also meant for its requests, so it waits for
+    /// them. A closed pool cannot grow; such units go back with the rest.
+    void keepClosing() {
+        if (sale.admission.storesAdmissionsLater()) {
+            sale.growsTo = null;
+            sale.dueAt = null;
+        } else if (sale.growsTo == null) {
+            admissionsStored();
+            handOutRest();
+        } else {
+            sale.allotment().ask(sale.allotment().allotStock());
+        }
+    }
+
+    /// Every admission has its order. A pool closes by itself at the end, so it may report this
+    /// before the timer has ended the sale.
+    public void admissionsStored() {
+        if (sale.status == SaleStatus.OPEN || sale.status == SaleStatus.CLOSING) {
+            sale.status = SaleStatus.SETTLED;
+            sale.growsTo = null;
+            sale.dueAt = sale.now;
+            sale.admission.settled();
+        }
+    }
+
+    /// A release cannot take the rest of an allocation while it is getting its own units, or after
+    /// its end.
+    void handOutRest() {
+        new CounterSaleRules(sale).follow();
+        boolean isGranting = sale.cancellation == null && sale.grantPolicy.grant();
+        var targetRelease = sale.leftover.itemId();
+        var target =
+                targetRelease == null || sale.admission.free() == 0
+                        ? null
+                        : sale.records.statusOf(targetRelease);
+        boolean isForStaff =
+                sale.leftover.to() == Leftover.Destination.STAFF
+                        || (target != null && target.isOver());
+        if (isGranting || sale.admission.awaitsOrders() || target == SaleStatus.ALLOTTING) {
+            sale.status = SaleStatus.SETTLED;
+            sale.dueAt = sale.now.plus(SaleTimes.RETURN_INTERVAL);
+        } else if (isForStaff && sale.admission.free() > 0) {
+            sale.status = SaleStatus.KEPT;
+            sale.dueAt = null;
+        } else {
+            returnUnits();
+        }
+    }
+
+    void reconsiderKeptUnits() {
+        if (sale.status == SaleStatus.KEPT) {
+            handOutRest();
+        }
+    }
+
+    void returnUnits() {
+        if (sale.cancellation == null) {
+            sale.grantPolicy.end();
+        }
+        sale.status = SaleStatus.RETURNING;
+        sale.growsTo = null;
+        sale.allotment().ask(sale.allotment().returnAllotment());
+    }
+}

@@ -1,0 +1,13 @@
+package com.winemall.order.sales.core.rules;
+
+/// How the rest of an ended sale goes to customers who have requested more.
+sealed interface GrantPolicy permits OldestRequestFirst, RequestsInListOrder, BallotRules {
+
+    /// Places orders for requests. It is called again and again while the sale is SETTLED.
+    ///
+    /// @return whether the sale has to keep its units for further requests
+    boolean grant();
+
+    /// The rest leaves the sale, so it grants no more requests.
+    default void end() {}
+}

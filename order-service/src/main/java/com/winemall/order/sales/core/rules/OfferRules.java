@@ -1,0 +1,182 @@
+package com.winemall.order.sales.core.rules;
+
+import com.winemall.contracts.ProductId;
+import com.winemall.contracts.SaleId;
+import com.winemall.order.sales.core.sale.Leftover;
+import com.winemall.order.sales.core.sale.Sale;
+import com.winemall.order.sales.core.sale.SalePlan;
+import com.winemall.order.sales.core.sale.SaleRefusal;
+import com.winemall.order.sales.core.sale.SaleStatus;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/// The merchant's commands to all items of an offer, which keep their shared terms equal (ADR 91).
+/// An item can refuse after an earlier one has changed, so the caller rolls back after a refusal.
+public record OfferRules(LockedOffer offer) {
+
+    /// @param plans the plans for all items of the updated offer, in order
+    /// @param leftover the function that supplies the leftover destination for an item whose wine
+    ///   changes
+    public Optional<SaleRefusal> replan(
+            List<SalePlan> plans, Function<SalePlan, Leftover> leftover, String staff) {
+        if (!offer.current().wines().equals(plans.stream().map(SalePlan::productId).toList())) {
+            var refusal = arrange(plans, leftover, staff);
+            if (refusal.isPresent()) {
+                return refusal;
+            }
+        }
+        Function<LockedSale, SalePlan> next = it -> plans.get(it.item.position());
+        var changing = running();
+        for (var it : offer.items()) {
+            if (!changing.contains(it)
+                    && !next.apply(it).equals(next.apply(it).withWineOf(it.plan))) {
+                return SaleRefusal.wrongStatus("A wine that was cancelled cannot change");
+            }
+        }
+        // A change that asks for more units is repeated when they have come. Until then, only an
+        // allocation takes over the other terms.
+        var growing =
+                changing.stream()
+                        .filter(it -> it.status == SaleStatus.OPEN && !it.stored().isAllocation())
+                        .filter(it -> next.apply(it).quantity() > it.plan.quantity())
+                        .toList();
+        var replanned = growing.isEmpty() ? changing : growing;
+        return each(changing, it -> it.planning().whyNotChangedTo(next.apply(it)))
+                .or(() -> each(replanned, it -> it.planning().replan(next.apply(it))));
+    }
+
+    /// Gives each plan an item. The first item stays, because the offer has its id; each other one
+    /// stays with its wine, so that it keeps its earmarked units.
+    private Optional<SaleRefusal> arrange(
+            List<SalePlan> plans, Function<SalePlan, Leftover> leftover, String staff) {
+        if (offer.items().stream().anyMatch(it -> it.status != SaleStatus.SCHEDULED)) {
+            return SaleRefusal.wrongStatus(
+                    "The units are set aside, so the wine and the price stay");
+        }
+        var first = offer.first();
+        if (!sells(first, plans.getFirst().productId())) {
+            // The HTTP API lets a release of one wine change it in any case.
+            if (offer.items().size() > 1 && first.records.isTargetRelease()) {
+                return Optional.of(new SaleRefusal.IsTargetRelease());
+            }
+            if (hasList() && offer.current().item(plans.getFirst().productId()).isPresent()) {
+                return SaleRefusal.wrongStatus(
+                        "Empty the list before another of its wines becomes the first one");
+            }
+            first.leftover = leftover.apply(plans.getFirst());
+        }
+        List<LockedSale> arranged = new ArrayList<>(List.of(first));
+        for (var plan : plans.subList(1, plans.size())) {
+            var place = new Sale.Item(first.id, arranged.size());
+            var sale =
+                    offer.items().stream()
+                            .skip(1)
+                            .filter(it -> sells(it, plan.productId()))
+                            .findAny()
+                            .orElseGet(() -> add(place, plan, leftover.apply(plan)));
+            sale.item = place;
+            arranged.add(sale);
+        }
+        for (var removed : offer.keepOnly(arranged)) {
+            // It becomes a deleted offer of its own, whose timer returns its units. Its position
+            // tells that it was never an offer to the outside.
+            removed.item = new Sale.Item(removed.id, removed.item.position());
+            var refusal = removed.cancelling().delete(staff);
+            if (refusal.isPresent()) {
+                return refusal;
+            }
+        }
+        return Optional.empty();
+    }
+
+    /// Shares belong to an item, so they do not follow a wine that moves to the first item.
+    private boolean hasList() {
+        return offer.first().stored().isAllocation()
+                && offer.items().stream().anyMatch(it -> it.list().holdings().listed() > 0);
+    }
+
+    private static boolean sells(LockedSale sale, ProductId wine) {
+        return sale.plan.productId().equals(wine);
+    }
+
+    private LockedSale add(Sale.Item place, SalePlan plan, Leftover leftover) {
+        var first = offer.first();
+        var id = new SaleId(first.context.ids().get());
+        var added =
+                offer.newItem(
+                        Sale.planned(id, place, first.stored().kind(), plan, leftover, first.now));
+        added.admission.planned();
+        return added;
+    }
+
+    public Optional<SaleRefusal> open() {
+        return each(running(), LockedSale::open);
+    }
+
+    public Optional<SaleRefusal> close() {
+        var refusal =
+                offer.items().stream()
+                        .flatMap(it -> it.admission.whyNotClosed().stream())
+                        .findFirst();
+        if (refusal.isEmpty()) {
+            var leading = running().getFirst();
+            offer.items().forEach(LockedSale::close);
+            shareTermsOf(leading);
+        }
+        return refusal;
+    }
+
+    public void cancel(String message) {
+        var leading = running().getFirst();
+        offer.items().forEach(it -> it.cancelling().cancel(message));
+        shareTermsOf(leading);
+    }
+
+    /// Cancels one wine. The pool of a release closes with its last open item, so the items that
+    /// are still waiting for their units end then, too.
+    public void cancel(SaleId item, String message) {
+        var sale = offer.item(item);
+        boolean wasInPool = sale.stored().isRelease() && sale.status == SaleStatus.OPEN;
+        sale.cancelling().cancel(message);
+        if (wasInPool && offer.openItem().isEmpty()) {
+            offer.items().stream().filter(it -> !it.isOver()).forEach(LockedSale::close);
+        }
+        shareTermsOf(offer.items().stream().filter(it -> !it.isOver()).findFirst().orElse(sale));
+    }
+
+    /// @param staff the name of the operator
+    public Optional<SaleRefusal> delete(String staff) {
+        return each(offer.items(), it -> it.cancelling().delete(staff));
+    }
+
+    /// Returns the items that are not over, or all of them after the end of the offer.
+    private List<LockedSale> running() {
+        var running = offer.items().stream().filter(it -> !it.isOver()).toList();
+        return running.isEmpty() ? offer.items() : running;
+    }
+
+    /// Stops at the first refusal.
+    private Optional<SaleRefusal> each(
+            List<LockedSale> items, Function<LockedSale, Optional<SaleRefusal>> rule) {
+        for (var item : items) {
+            var refusal = rule.apply(item);
+            if (refusal.isPresent()) {
+                return refusal;
+            }
+        }
+        shareTermsOf(items.getFirst());
+        return Optional.empty();
+    }
+
+    /// Items that have ended follow the others, because the offer's terms are read from its first.
+    private void shareTermsOf(LockedSale leading) {
+        for (var item : offer.items()) {
+            if (item.status.isOver()) {
+                item.plan = leading.plan.withWineOf(item.plan);
+                item.opensAt = leading.opensAt;
+            }
+        }
+    }
+}

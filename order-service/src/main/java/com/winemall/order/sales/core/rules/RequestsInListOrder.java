@@ -1,0 +1,37 @@
+package com.winemall.order.sales.core.rules;
+
+import com.winemall.contracts.order.SaleNotice;
+import com.winemall.order.sales.core.allocation.AllocationLogEntry.Action;
+
+/// The requests of an allocation get one unit each in turn, in the order of the merchant's list, so
+/// asking early is no advantage. Units that come back from unpaid orders are dealt in the same way,
+/// so a request may get several orders.
+record RequestsInListOrder(LockedSale sale, AllocationRules list) implements GrantPolicy {
+
+    @Override
+    public boolean grant() {
+        var dealt = list.holdings().deal(list.free());
+        dealt.forEach(list::grant);
+        return list.awaitsOrders();
+    }
+
+    @Override
+    public void end() {
+        var holdings = list.holdings();
+        for (var share : holdings.shares()) {
+            var customer = share.customerId();
+            if (share.requested() > 0
+                    && holdings.last(customer, it -> it.action() != Action.TAKEN).isEmpty()) {
+                list.mails()
+                        .tell(ticket ->
+                                new SaleNotice.RequestNotGranted(
+                                        sale.offer.first().id,
+                                        customer,
+                                        ticket,
+                                        sale.plan.name(),
+                                        sale.now,
+                                        sale.wine));
+            }
+        }
+    }
+}

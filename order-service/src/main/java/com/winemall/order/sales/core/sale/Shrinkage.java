@@ -1,0 +1,65 @@
+package com.winemall.order.sales.core.sale;
+
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/// The units that a sale has given up since it got its allotment (ADR 58). The plan's quantity is
+/// without them, and the quantities in messages of product-service include them.
+///
+/// @param givenBack the units returned to stock
+/// @param writtenOff the units broken or lost
+/// @param reason the reason for the latest write-off
+/// @param writtenOffAt when these were written off; null if that is not known
+/// @param confirmed whether product-service has taken all these units out of the allotment
+/// @param taken the units sold at the point of sale (ADR 88)
+/// @param lacking the further units sold at the point of sale that the plan's quantity still
+///   includes
+public record Shrinkage(
+        int givenBack,
+        int writtenOff,
+        @Nullable String reason,
+        @Nullable Instant writtenOffAt,
+        boolean confirmed,
+        int taken,
+        int lacking) {
+
+    static final Shrinkage NONE = new Shrinkage(0, 0, null, null, true, 0, 0);
+
+    public int units() {
+        return givenUp() + taken;
+    }
+
+    /// Returns the units that the sale has given up by its own decision.
+    public int givenUp() {
+        return givenBack + writtenOff;
+    }
+
+    public Shrinkage givingBack(int more) {
+        return new Shrinkage(
+                givenBack + more, writtenOff, reason, writtenOffAt, false, taken, lacking);
+    }
+
+    public Shrinkage writingOff(int more, String why, Instant now) {
+        return new Shrinkage(givenBack, writtenOff + more, why, now, false, taken, lacking);
+    }
+
+    public Shrinkage asConfirmed() {
+        return new Shrinkage(givenBack, writtenOff, reason, writtenOffAt, true, taken, lacking);
+    }
+
+    public Shrinkage soldAtCounter(int inAll) {
+        return new Shrinkage(
+                givenBack, writtenOff, reason, writtenOffAt, confirmed, taken, inAll - taken);
+    }
+
+    public Shrinkage leavingPlan(int units) {
+        return new Shrinkage(
+                givenBack,
+                writtenOff,
+                reason,
+                writtenOffAt,
+                confirmed,
+                taken + units,
+                lacking - units);
+    }
+}

@@ -1,0 +1,90 @@
+package com.winemall.order.sales.core.shares;
+
+import static java.util.Map.entry;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.OrderId;
+import com.winemall.order.sales.core.allocation.AllocationLogEntry;
+import com.winemall.order.sales.core.allocation.AllocationOrder;
+import com.winemall.order.sales.core.allocation.Share;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+class AllocationBalancesTest {
+
+    private static final CustomerId KIM = customer(3);
+    private static final CustomerId LEE = customer(2);
+    private static final CustomerId PARK = customer(1);
+
+    private static final List<Share> REQUESTS =
+            List.of(request(KIM, 0, 6), request(LEE, 1, 1), request(PARK, 2, 2));
+
+    @Test
+    void requests_get_one_unit_each_in_turn_in_the_order_of_the_list() {
+        var holdings = new AllocationBalances(REQUESTS, List.of());
+
+        assertThat(holdings.deal(2)).containsExactly(entry(KIM, 1), entry(LEE, 1));
+        assertThat(holdings.deal(6)).containsExactly(entry(KIM, 3), entry(LEE, 1), entry(PARK, 2));
+        assertThat(holdings.deal(99)).containsExactly(entry(KIM, 6), entry(LEE, 1), entry(PARK, 2));
+    }
+
+    @Test
+    void a_unit_that_comes_back_goes_to_whose_turn_it_is() {
+        var holdings =
+                new AllocationBalances(REQUESTS, List.of(granted(KIM, AllocationOrder.State.PAID)));
+
+        assertThat(holdings.deal(2)).containsExactly(entry(LEE, 1), entry(PARK, 1));
+    }
+
+    @Test
+    void a_customer_who_did_not_pay_or_has_left_is_passed_over() {
+        var shares =
+                List.of(
+                        request(KIM, 0, 6),
+                        new Share(LEE, 1, 0, 1, false, false, true),
+                        request(PARK, 2, 2));
+        var holdings =
+                new AllocationBalances(shares, List.of(granted(KIM, AllocationOrder.State.ENDED)));
+
+        assertThat(holdings.deal(5)).containsExactly(entry(PARK, 2));
+    }
+
+    private static Share request(CustomerId customer, int position, int units) {
+        return Share.of(customer, position, 0).requesting(units);
+    }
+
+    @Test
+    void units_that_a_customer_gave_back_go_to_the_other_requests() {
+        var order = new OrderId(UUID.randomUUID());
+        var reduced =
+                new AllocationOrder(
+                        AllocationLogEntry.Action.GRANTED,
+                        KIM,
+                        order,
+                        3,
+                        1,
+                        null,
+                        AllocationOrder.State.PAID);
+        var holdings = new AllocationBalances(REQUESTS, List.of(reduced));
+
+        assertThat(holdings.units(AllocationOrder::hasUnits)).isOne();
+        assertThat(holdings.deal(9)).containsExactly(entry(LEE, 1), entry(PARK, 2));
+    }
+
+    private static AllocationOrder granted(CustomerId customer, AllocationOrder.State state) {
+        return new AllocationOrder(
+                AllocationLogEntry.Action.GRANTED,
+                customer,
+                new OrderId(UUID.randomUUID()),
+                1,
+                1,
+                null,
+                state);
+    }
+
+    private static CustomerId customer(int number) {
+        return new CustomerId(new UUID(0, number));
+    }
+}

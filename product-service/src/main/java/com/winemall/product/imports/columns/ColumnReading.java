@@ -1,0 +1,61 @@
+package com.winemall.product.imports.columns;
+
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// How one field of a product import is parsed.
+///
+/// @param field the field name
+/// @param title the column header; empty if there is none
+/// @param lowest the lowest parsed value, in the export format; absent for text fields
+/// @param highest the highest parsed value, in the export format; absent for text fields
+/// @param questions the questions about ambiguous values: unanswered first, then by affected rows
+public record ColumnReading(
+        String field,
+        String title,
+        @Nullable String lowest,
+        @Nullable String highest,
+        List<ReadingQuestion> questions) {
+
+    /// A question about ambiguous values in an import.
+    ///
+    /// @param id the question ID, for the `answers` parameter
+    /// @param kind the question type
+    /// @param word the word in question, if any
+    /// @param rows the number of affected rows
+    /// @param answer the selected option; absent if unanswered
+    /// @param options the possible answers
+    public record ReadingQuestion(
+            String id,
+            Question.Kind kind,
+            @Nullable String word,
+            int rows,
+            @Nullable String answer,
+            List<ReadingOption> options) {}
+
+    /// A possible answer to an import question.
+    ///
+    /// @param value the value for the `answers` parameter
+    /// @param lowest the lowest parsed value with this option
+    /// @param highest the highest parsed value with this option
+    public record ReadingOption(String value, @Nullable String lowest, @Nullable String highest) {
+
+        static ReadingOption of(Object value) {
+            return new ReadingOption(value.toString(), null, null);
+        }
+
+        static ReadingOption of(Object value, Stream<BigDecimal> results) {
+            var sorted = results.sorted().toList();
+            return sorted.isEmpty()
+                    ? of(value)
+                    : new ReadingOption(
+                            value.toString(), text(sorted.getFirst()), text(sorted.getLast()));
+        }
+    }
+
+    static String text(BigDecimal number) {
+        return number.stripTrailingZeros().toPlainString();
+    }
+}

@@ -1,0 +1,138 @@
+package com.winemall.product.imports.columns;
+
+import com.winemall.product.catalogue.Barcode;
+import com.winemall.product.catalogue.Translations;
+import com.winemall.product.imports.sheet.ImportRemark.Code;
+import com.winemall.product.imports.text.Places;
+import com.winemall.product.imports.text.WrittenWords;
+import com.winemall.settings.Gtin;
+import com.winemall.spreadsheets.MappedFile;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Reads the names, the origin, the barcode and the other texts of a list, which raise no
+/// questions.
+final class TextColumns {
+
+    private static final List<String> DESCRIPTIONS =
+            Stream.of("description", "tastingNote")
+                    .flatMap(field -> Translations.namesOf(field).stream())
+                    .toList();
+    private static final List<String> NAMES = Translations.namesOf("name");
+
+    private final MappedFile file;
+    private final WrittenWords words = new WrittenWords();
+
+    TextColumns(MappedFile file) {
+        this.file = file;
+    }
+
+    void read(WrittenRow row) {
+        readNames(row);
+        readLists(row);
+        readCountry(row);
+        readBarcode(row);
+        DESCRIPTIONS.stream()
+                .filter(file::has)
+                .forEach(field -> row.put(field, WrittenWords.withoutMarkup(row.cell(field))));
+    }
+
+    private void readNames(WrittenRow row) {
+        if (!row.cell("name").contains(row.text("restOfName"))) {
+            row.put("name", (row.cell("name") + " " + row.text("restOfName")).strip());
+        }
+        if (WrittenWords.isInternalCode(row.cell("producer"))) {
+            ignoreCode(row, "producer");
+        }
+        if (!row.cell("producer").isEmpty()) {
+            row.put("producer", (row.text("producerTitle") + " " + row.cell("producer")).strip());
+        }
+        if (row.mayComplete() && row.cell("name").isEmpty() && file.has("name")) {
+            // Cafe24 may lack the English name, and Liv-ex has no name for the main wine of an
+            // estate.
+            var translated = NAMES.stream().map(row::cell).filter(it -> !it.isEmpty()).findFirst();
+            row.putIfAny(
+                    "name",
+                    translated.orElse(row.cell("lwin").isEmpty() ? "" : row.cell("producer")));
+        }
+    }
+
+    private void readLists(WrittenRow row) {
+        row.putIfAny(
+                "region",
+                Stream.of("region", "subregion", "appellation")
+                        .map(row::text)
+                        .filter(it -> !it.isEmpty())
+                        .distinct()
+                        .collect(Collectors.joining(", ")));
+        var grapes =
+                Stream.of("grapes", "grapes2", "grapes3", "grapes4", "grapes5")
+                        .map(row::take)
+                        .collect(Collectors.joining(";"));
+        row.putIfAny("grapes", String.join("; ", words.grapes(grapes)));
+        var shares = WrittenWords.shares(grapes);
+        if (!shares.isEmpty()) {
+            row.remark(
+                    "grapes",
+                    Code.IGNORED,
+                    String.join(", ", shares),
+                    "are imported without their shares");
+        }
+        row.putIfAny("pairings", String.join("; ", WrittenWords.list(row.take("pairings"))));
+    }
+
+    private void readCountry(WrittenRow row) {
+        var country = row.cell("country");
+        if (!country.chars().allMatch(Character::isDigit)) {
+            words.country(country)
+                    .ifPresentOrElse(
+                            found -> row.put("country", found),
+                            () ->
+                                    row.remark(
+                                            "country",
+                                            Code.UNKNOWN_COUNTRY,
+                                            "is not a known country, and is not translated"));
+            return;
+        }
+        if (!country.isEmpty()) {
+            ignoreCode(row, "country");
+        }
+        WrittenWords.countryAmong(row.text("tags"))
+                .ifPresentOrElse(found -> row.put("country", found), () -> inferCountry(row));
+    }
+
+    private static void inferCountry(WrittenRow row) {
+        Stream.of("region", "subregion", "appellation", "type", "category", "style", "tags")
+                .map(row::text)
+                .filter(it -> !it.isEmpty())
+                .flatMap(
+                        it -> WrittenWords.countryAmong(it).or(() -> Places.countryIn(it)).stream())
+                .findFirst()
+                .ifPresent(it -> row.infer("country", it));
+    }
+
+    /// Cafe24 has codes of its own in place of the producer and the country.
+    private static void ignoreCode(WrittenRow row, String field) {
+        row.remark(
+                field,
+                Code.IGNORED,
+                row.take(field),
+                "is left out, because it is a code of another program");
+    }
+
+    /// A barcode that cannot be read does not keep the wine out, because it can be scanned in
+    /// later.
+    private static void readBarcode(WrittenRow row) {
+        var text = row.take("barcode");
+        var barcode = Barcode.read(text);
+        if (barcode.isPresent()) {
+            row.put("barcode", barcode.get());
+            if (!Gtin.isValid(barcode.get())) {
+                row.remark("barcode", Code.CHECK_DIGIT, Barcode.WRONG_CHECK_DIGIT);
+            }
+        } else if (!text.isEmpty()) {
+            row.remark("barcode", Code.IGNORED, "is left out, because it " + Barcode.RULE);
+        }
+    }
+}

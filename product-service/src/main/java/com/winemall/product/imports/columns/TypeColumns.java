@@ -1,0 +1,141 @@
+package com.winemall.product.imports.columns;
+
+import com.winemall.product.catalogue.WineType;
+import com.winemall.product.imports.text.WrittenWords;
+import com.winemall.spreadsheets.MappedFile;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// Reads the type of a wine from its columns and its heading. Each text in them has one meaning,
+/// which the merchant can change. No type is guessed from a name.
+final class TypeColumns {
+
+    private static final String FIELD = "type";
+
+    /// The first of these fields that a list has is its main column of types.
+    private static final List<String> SOURCES = List.of(FIELD, "category", "colour", "style");
+
+    private static final List<String> PLACES = List.of("appellation", "subregion", "region");
+
+    private final List<String> sources;
+    private final Readings readings;
+    private final Map<List<String>, Question> questions = new HashMap<>();
+    private final Map<String, TypeWords> wordsRead = new HashMap<>();
+
+    TypeColumns(MappedFile file, Readings readings) {
+        this.sources = SOURCES.stream().filter(it -> !WineList.values(file, it).isEmpty()).toList();
+        this.readings = readings;
+    }
+
+    void read(WrittenRow row) {
+        row.take(FIELD);
+        // Many lists call a Champagne white, and tell its type only by its region.
+        boolean asksPlaces =
+                row.isGuided()
+                        && sources.stream().noneMatch(it -> words(row.text(it)).namesStyle());
+        var places =
+                PLACES.stream()
+                        .filter(it -> asksPlaces && words(row.text(it)).namesStyle())
+                        .toList();
+        var asked =
+                Stream.concat(sources.stream(), places.stream())
+                        .filter(it -> !row.text(it).isEmpty())
+                        .map(it -> question(it, row.text(it)))
+                        .toList();
+        // If one column says beer, the merchant need not explain the words in the others.
+        var skipping =
+                asked.stream().filter(it -> Question.SKIP.equals(readings.answer(it))).findFirst();
+        var answers =
+                skipping.map(List::of).orElse(asked).stream().flatMap(it -> row.ask(it).stream());
+        var types =
+                Stream.concat(answers, Stream.of(row.text(Headings.TYPE)))
+                        .filter(it -> !it.isEmpty())
+                        .map(WineType::valueOf)
+                        .distinct()
+                        .toList();
+        if (row.hasFault(FIELD)) {
+            return;
+        }
+        if (types.isEmpty()) {
+            complete(row);
+            return;
+        }
+        var styles =
+                types.stream()
+                        .filter(it -> !TypeWords.COLOURS.contains(it))
+                        .sorted(Comparator.comparing(TypeWords.PRECEDENCE::indexOf))
+                        .toList();
+        var candidates = styles.isEmpty() ? types : styles;
+        // A red wine from Champagne or Sauternes is probably a still and dry one, and a white wine
+        // from Jerez or Madeira need not be fortified.
+        var unusualColour = styles.contains(WineType.FORTIFIED) ? WineType.WHITE : WineType.RED;
+        boolean isUnusualForRegion =
+                types.contains(unusualColour) && !styles.isEmpty() && !places.isEmpty();
+        put(row, candidates.getFirst(), candidates.size() > 1 || isUnusualForRegion);
+    }
+
+    private Question question(String source, String text) {
+        boolean isMain = sources.indexOf(source) <= 0;
+        return questions.computeIfAbsent(
+                List.of(source, text),
+                _ ->
+                        Question.aboutWord(
+                                FIELD,
+                                source,
+                                text,
+                                List.of(WineType.values()),
+                                words(text).meaning(isMain)));
+    }
+
+    /// Many lists call a Champagne or a Sauternes white. A colour in a name, as in Cheval Blanc,
+    /// says too little for a warning.
+    private void put(WrittenRow row, WineType type, boolean isDisputed) {
+        row.put(FIELD, type);
+        var described = described(row);
+        boolean hasOtherStyle =
+                row.mayComplete()
+                        && (described.namesOtherGoods()
+                                || (TypeWords.COLOURS.contains(type) && described.namesStyle()));
+        if (isDisputed
+                || hasOtherStyle
+                || named(BottlingColumns.VARIANTS.stream().map(row::text)).stream()
+                        .anyMatch(it -> it != type)) {
+            row.warnOfContradiction(FIELD);
+        }
+    }
+
+    private void complete(WrittenRow row) {
+        var variants = named(BottlingColumns.VARIANTS.stream().map(row::text));
+        var tags = WrittenWords.list(row.text("tags"));
+        var types = variants.isEmpty() ? named(tags.stream()) : variants;
+        if (types.size() == 1
+                && !described(row).namesOtherGoods()
+                && tags.stream().noneMatch(it -> words(it).namesOtherGoods())) {
+            put(row, types.getFirst(), false);
+        }
+    }
+
+    private List<WineType> named(Stream<String> texts) {
+        return texts.map(this::words)
+                .filter(TypeWords::isType)
+                .map(it -> it.types().getFirst())
+                .distinct()
+                .toList();
+    }
+
+    private TypeWords described(WrittenRow row) {
+        Set<String> kinds = new LinkedHashSet<>(TypeWords.of(row.text("name")).kinds());
+        Stream.concat(sources.stream(), PLACES.stream())
+                .forEach(it -> kinds.addAll(words(row.text(it)).kinds()));
+        return new TypeWords(kinds);
+    }
+
+    private TypeWords words(String text) {
+        return wordsRead.computeIfAbsent(text, TypeWords::of);
+    }
+}

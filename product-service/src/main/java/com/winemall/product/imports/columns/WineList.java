@@ -1,0 +1,250 @@
+package com.winemall.product.imports.columns;
+
+import com.winemall.product.catalogue.ProductField;
+import com.winemall.product.imports.sheet.ImportMode;
+import com.winemall.product.imports.sheet.ImportOptions;
+import com.winemall.product.imports.sheet.ImportRemark.Code;
+import com.winemall.product.imports.sheet.ProductSheet;
+import com.winemall.product.imports.sheet.SheetRow;
+import com.winemall.product.imports.text.WrittenNumbers;
+import com.winemall.product.imports.text.WrittenWords;
+import com.winemall.settings.ShopCurrency;
+import com.winemall.spreadsheets.ImportField;
+import com.winemall.spreadsheets.MappedFile;
+import com.winemall.spreadsheets.SpreadsheetReader;
+import java.math.BigDecimal;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// A list of wines whose columns are chosen. It gives each column one reading, and converts each
+/// row by it to a [SheetRow] (ADR 84).
+public final class WineList {
+
+    /// Shopify writes all other fields only into the first row of a product with several variants.
+    private static final Set<String> OF_EACH_VARIANT =
+            Set.of(
+                    "sku",
+                    "barcode",
+                    "lwin",
+                    "price",
+                    ProductSheet.INITIAL_STOCK,
+                    "variant",
+                    "variant2",
+                    "variant3",
+                    WineListLayout.SHOP_ID);
+
+    /// The numbers that have a unit or other rules of their own. All others are read alike.
+    private static final Set<String> SPECIAL_NUMBERS =
+            Set.of("vintage", "bottleMl", "packSize", "abv");
+
+    /// The fields for the price of one size, such as `price1500`, the usual bottle first.
+    private static final List<String> PRICES_BY_SIZE =
+            WineListLayout.LAYOUT.fields().stream()
+                    .map(ImportField::name)
+                    .filter(it -> it.matches("price\\d+"))
+                    .toList();
+
+    /// A row with several prices has these only for its first size.
+    private static final Set<String> OF_FIRST_SIZE =
+            Set.of("barcode", "lwin", ProductSheet.INITIAL_STOCK);
+
+    private static final String PRICE = "price";
+    private static final String HANDLE = "handle";
+
+    private final MappedFile file;
+    private final Set<Integer> overlongRows;
+    private final ImportOptions options;
+    private final ImportMode mode;
+    private final Readings readings;
+    private final TypeColumns types;
+    private final TextColumns texts;
+    private final SkuColumn skus;
+    private final StatusColumns statuses = new StatusColumns();
+    private final BottlingColumns bottlings;
+    private final AlcoholColumn alcohol;
+    private final PriceColumn prices;
+    private final List<NumberColumn> numbers;
+
+    /// @param sheet all rows of the file
+    public WineList(
+            List<SpreadsheetReader.Row> sheet,
+            MappedFile file,
+            ImportOptions options,
+            ImportMode mode,
+            Readings readings,
+            ShopCurrency currency,
+            @Nullable BigDecimal vatPercent,
+            int thisYear) {
+        this.readings = readings;
+        this.file = file;
+        this.options = options;
+        this.mode = mode;
+        int titles = file.titles().size();
+        this.overlongRows =
+                sheet.stream()
+                        .filter(row -> titles > 0 && row.cells().size() > titles)
+                        .map(SpreadsheetReader.Row::number)
+                        .collect(Collectors.toSet());
+        this.types = new TypeColumns(file, readings);
+        this.texts = new TextColumns(file);
+        this.skus = new SkuColumn(file);
+        this.bottlings = new BottlingColumns(file, mode, thisYear);
+        this.alcohol = new AlcoholColumn(file);
+        this.prices = new PriceColumn(file, currency, vatPercent, options, mode);
+        this.numbers =
+                ProductField.ALL.stream()
+                        .filter(it -> file.has(it.name()) && !SPECIAL_NUMBERS.contains(it.name()))
+                        .flatMap(it -> NumberColumn.of(file, it).stream())
+                        .toList();
+    }
+
+    /// Returns the cells of a field's column that have a value. All prices count as one column.
+    static List<String> values(MappedFile file, String field) {
+        var fields = field.equals(PRICE) ? priceFields(file) : List.of(field);
+        return file.allRows().stream()
+                .flatMap(row -> fields.stream().map(row::get))
+                .filter(it -> !it.isEmpty() && !WrittenWords.isPlaceholder(it))
+                .toList();
+    }
+
+    static List<String> priceFields(MappedFile file) {
+        return Stream.concat(Stream.of(PRICE), PRICES_BY_SIZE.stream()).filter(file::has).toList();
+    }
+
+    /// Converts the rows one after the other, so that a large list is not held in memory twice.
+    public void forEachRow(Consumer<SheetRow> action) {
+        Map<String, MappedFile.Row> firstVariants = new HashMap<>();
+        var headings = new Headings(file.titles(), readings);
+        boolean mayHaveHeadings =
+                mode == ImportMode.GUIDED
+                        && file.has("name")
+                        && !file.has(HANDLE)
+                        && !values(file, PRICE).isEmpty();
+        for (var row : file.allRows()) {
+            // A printed list repeats its titles on each page.
+            if (row.cells().equals(file.titles())
+                    || (mayHaveHeadings && headings.take(row, action))) {
+                continue;
+            }
+            var first =
+                    row.get(HANDLE).isEmpty()
+                            ? null
+                            : firstVariants.putIfAbsent(row.get(HANDLE), row);
+            if (first == null && !isEmptyExcept(row, "")) {
+                readSizes(row, headings.completing(row), action);
+            } else if (first != null && !isEmptyExcept(row, HANDLE)) {
+                UnaryOperator<String> completed =
+                        field ->
+                                row.get(field).isEmpty() && !OF_EACH_VARIANT.contains(field)
+                                        ? first.get(field)
+                                        : row.get(field);
+                readSizes(row, completed, action);
+            }
+        }
+    }
+
+    /// Gives a wine for each size that has a price in a column of its own.
+    private void readSizes(
+            MappedFile.Row row, UnaryOperator<String> written, Consumer<SheetRow> action) {
+        var priced = priceFields(file).stream().filter(it -> hasAmount(row.get(it))).toList();
+        for (var price : priced.isEmpty() ? List.of(PRICE) : priced) {
+            UnaryOperator<String> ofSize =
+                    field ->
+                            switch (field) {
+                                case PRICE -> row.get(price);
+                                case "bottleMl" -> price.substring(PRICE.length()) + "ml";
+                                default ->
+                                        OF_FIRST_SIZE.contains(field) && priced.indexOf(price) > 0
+                                                ? ""
+                                                : written.apply(field);
+                            };
+            action.accept(read(row, price.equals(PRICE) ? written : ofSize));
+        }
+    }
+
+    private static boolean hasAmount(String cell) {
+        return cell.chars().anyMatch(it -> it >= '1' && it <= '9');
+    }
+
+    /// Shopify adds a row with only the handle for each further picture of a product.
+    private static boolean isEmptyExcept(MappedFile.Row row, String exception) {
+        return WineListLayout.LAYOUT.fields().stream()
+                .map(ImportField::name)
+                .filter(field -> !field.equals(WineListLayout.PHOTOS))
+                .allMatch(field -> field.equals(exception) || row.get(field).isEmpty());
+    }
+
+    /// Reads all cells of a wine, so that all its faults are named at once.
+    private SheetRow read(MappedFile.Row source, UnaryOperator<String> written) {
+        var row = new WrittenRow(source.number(), written, readings, mode);
+        ProductSheet.COLUMNS.stream()
+                .filter(column -> file.has(column) || !written.apply(column).isEmpty())
+                .forEach(column -> row.put(column, row.text(column)));
+        row.putIfAny(ProductSheet.ID, source.get(WineListLayout.SHOP_ID).toLowerCase(Locale.ROOT));
+        types.read(row);
+        if (row.converted().isSkipped()) {
+            return row.converted();
+        }
+        texts.read(row);
+        skus.read(row);
+        statuses.read(row);
+        bottlings.read(row);
+        alcohol.read(row);
+        prices.read(row);
+        numbers.forEach(column -> column.convert(row));
+        checkStock(row);
+        checkDamage(source, row);
+        readings.noteResults(row.converted());
+        return row.converted();
+    }
+
+    /// Shopify counts below zero when it has sold more than it had.
+    private void checkStock(WrittenRow row) {
+        var stock = ProductSheet.INITIAL_STOCK;
+        if (row.cell(stock).startsWith("-") && mode != ImportMode.ALL_OR_NOTHING) {
+            row.put(stock, 0);
+            row.remark(stock, Code.IGNORED, "is negative, so the wine starts without stock");
+        } else if (!Set.of("", "1").contains(row.cell("packSize"))
+                && WrittenNumbers.countsBottles(row.text(stock))) {
+            row.refuse(stock, "must count cases, because the wine is sold in cases");
+        }
+    }
+
+    private void checkDamage(MappedFile.Row source, WrittenRow row) {
+        source.fieldsWithLostLetters()
+                .forEach(field ->
+                        row.remark(
+                                field,
+                                Code.LOST_LETTERS,
+                                "has letters that were lost when the file was saved"));
+        if (overlongRows.contains(source.number())) {
+            var code = mode == ImportMode.ALL_OR_NOTHING ? Code.INVALID : Code.EXTRA_CELLS;
+            row.remark("row", code, "", "has more cells than the file has columns");
+        }
+    }
+
+    public MappedFile file() {
+        return file;
+    }
+
+    public ImportOptions options() {
+        return options;
+    }
+
+    public ImportMode mode() {
+        return mode;
+    }
+
+    /// They are complete when [#forEachRow] has returned.
+    public Readings readings() {
+        return readings;
+    }
+}

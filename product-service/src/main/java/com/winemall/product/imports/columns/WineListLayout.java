@@ -1,0 +1,46 @@
+package com.winemall.product.imports.columns;
+
+import com.winemall.product.catalogue.ProductField;
+import com.winemall.product.imports.sheet.SheetRow;
+import com.winemall.product.imports.text.WordLists;
+import com.winemall.spreadsheets.ImportField;
+import com.winemall.spreadsheets.ImportLayout;
+import java.util.List;
+
+/// The fields that a list of wines can have, and the titles for which their columns are proposed.
+public final class WineListLayout {
+
+    /// The field for the column `id` of the shop's own file. It is recognised by its values and not
+    /// by its title, because other lists have their own numbers under that title.
+    static final String SHOP_ID = "shopId";
+
+    public static final String PHOTOS = "photos";
+
+    public static final ImportLayout LAYOUT = new ImportLayout("wines", fields(), false);
+
+    /// For programs, which see no preview. A column that version 1.0.0 has left out of their files
+    /// must not begin to add or archive wines, and their import has no job that downloads photos.
+    static final ImportLayout OF_PROGRAMS =
+            new ImportLayout(
+                    "wines",
+                    fields().stream()
+                            .filter(it -> !it.name().matches("price\\d+|archived|photos"))
+                            .toList(),
+                    false);
+
+    private WineListLayout() {}
+
+    /// A field that `titles.txt` does not list is recognised by its own name.
+    private static List<ImportField> fields() {
+        var titles = WordLists.read("titles");
+        ProductField.ALL.forEach(field -> titles.putIfAbsent(field.name(), List.of()));
+        return titles.entrySet().stream().map(it -> field(it.getKey(), it.getValue())).toList();
+    }
+
+    private static ImportField field(String name, List<String> titles) {
+        var field = ImportField.optional(name, titles.toArray(String[]::new));
+        return name.equals(SHOP_ID)
+                ? field.recognisedBy(SheetRow.UUID_FORMAT.asMatchPredicate())
+                : field;
+    }
+}

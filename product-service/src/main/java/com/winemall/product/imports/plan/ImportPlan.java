@@ -1,0 +1,376 @@
+package com.winemall.product.imports.plan;
+
+import com.winemall.contracts.ProductId;
+import com.winemall.product.catalogue.Translations;
+import com.winemall.product.catalogue.WineStatus;
+import com.winemall.product.imports.columns.WineList;
+import com.winemall.product.imports.plan.ImportResult.ChangedCell;
+import com.winemall.product.imports.plan.PlannedRow.Outcome;
+import com.winemall.product.imports.sheet.ImportMode;
+import com.winemall.product.imports.sheet.ImportRemark;
+import com.winemall.product.imports.sheet.ImportRemark.Code;
+import com.winemall.product.imports.sheet.KnownWines;
+import com.winemall.product.imports.sheet.ProductSheet;
+import com.winemall.product.imports.sheet.SheetRow;
+import com.winemall.product.imports.text.ProducerNames;
+import com.winemall.product.imports.text.WrittenWords;
+import com.winemall.starter.IdGenerator;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Decides what each row of a list would do: which wine it means, and whether it adds that wine,
+/// changes it, or is left out. It stores nothing.
+public final class ImportPlan {
+
+    /// What another vintage or size takes from the wine whose number it has, if its row lacks them.
+    private static final List<String> INHERITED =
+            Stream.of(
+                            "name",
+                            "producer",
+                            "type",
+                            "country",
+                            "region",
+                            "grapes",
+                            "vintage",
+                            "nonVintage",
+                            "bottleMl",
+                            "packSize")
+                    .flatMap(field -> Translations.namesOf(field).stream())
+                    .toList();
+
+    private final KnownWines known;
+    private final ImportRules rules;
+    private final IdGenerator ids;
+    private final ImportMode mode;
+    private final Map<String, String> defaults;
+
+    /// The row that means a wine, by the wine's id.
+    private final Map<String, FirstRow> firstRows = new HashMap<>();
+
+    private final List<PlannedRow> rows = new ArrayList<>();
+
+    private ImportPlan(WineList list, KnownWines known, ImportRules rules, IdGenerator ids) {
+        this.known = known;
+        this.rules = rules;
+        this.ids = ids;
+        this.mode = list.mode();
+        this.defaults = list.options().cells();
+    }
+
+    /// @param known the existing wines, to which this method adds the file's new ones
+    public static List<PlannedRow> of(
+            WineList list, KnownWines known, ImportRules rules, IdGenerator ids) {
+        var plan = new ImportPlan(list, known, rules, ids);
+        list.forEachRow(row -> plan.rows.add(plan.planned(row)));
+        return plan.rows;
+    }
+
+    private PlannedRow planned(SheetRow row) {
+        if (row.isSkipped()) {
+            return PlannedRow.leftOut(row.number(), row.cells(), row.remarks());
+        }
+        return row.hasId() ? withId(row) : withoutId(row);
+    }
+
+    private PlannedRow withId(SheetRow row) {
+        List<ImportRemark> remarks = new ArrayList<>(row.remarks());
+        var wine = known.withId(row.text(ProductSheet.ID));
+        if (wine == null) {
+            remarks.add(
+                    ImportRemark.of(
+                            ProductSheet.ID,
+                            Code.UNKNOWN_ID,
+                            row.text(ProductSheet.ID),
+                            "is not that of a wine"));
+            return PlannedRow.leftOut(row.number(), row.cells(), remarks);
+        }
+        var stock = row.text(ProductSheet.INITIAL_STOCK);
+        if (!stock.isEmpty() && mode == ImportMode.ALL_OR_NOTHING) {
+            remarks.add(
+                    ImportRemark.of(
+                            ProductSheet.INITIAL_STOCK,
+                            Code.INVALID,
+                            stock,
+                            "is only for new wines; enter a receipt or a correction"));
+        }
+        return change(row, new HashMap<>(row.cells()), wine, remarks);
+    }
+
+    private PlannedRow withoutId(SheetRow row) {
+        List<ImportRemark> remarks = new ArrayList<>(row.remarks());
+        // An empty cell keeps the stored value, because a supplier's list leaves out what only the
+        // merchant knows.
+        Map<String, String> cells = new HashMap<>(row.cells());
+        cells.values().removeIf(String::isEmpty);
+        boolean isGuided = mode == ImportMode.GUIDED;
+        boolean mayBeHidden = isGuided && IncompleteWine.ignoreOptionalFaults(cells, remarks);
+        // Without its size, a Jeroboam would pass for the bottle of the same wine.
+        boolean isUnclear = isGuided && IncompleteWine.lacksIdentity(remarks);
+        var found = isUnclear ? known.withSku(KnownWines.sku(cells)) : find(cells);
+        if (isGuided
+                && found.stream().noneMatch(wine -> hasSameNames(wine, cells))
+                && ProducerNames.align(cells)
+                && !isUnclear) {
+            found = find(cells);
+        }
+        var sibling = mode != ImportMode.ALL_OR_NOTHING ? sibling(cells) : null;
+        if (mayBeHidden && (sibling != null || found.isEmpty())) {
+            cells.put(ProductSheet.STATUS, WineStatus.DRAFT.name());
+        }
+        return sibling != null
+                ? otherBottling(row, cells, sibling, remarks)
+                : addOrChange(row, cells, found, remarks);
+    }
+
+    private static boolean hasSameNames(Map<String, String> wine, Map<String, String> cells) {
+        return Stream.of("name", "producer")
+                .allMatch(it -> Objects.equals(wine.get(it), cells.get(it)));
+    }
+
+    /// Returns the wine that has the row's SKU, if the row is another vintage or size of it.
+    private @Nullable Map<String, String> sibling(Map<String, String> cells) {
+        return known.withSku(KnownWines.sku(cells)).stream()
+                .filter(wine ->
+                        !KnownWines.otherBottling(wine, cells).isEmpty()
+                                && !KnownWines.isOtherWine(wine, cells))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /// Gives the row a number that follows from its SKU and its bottling, such as `EX-1-2020`, so
+    /// that the next list finds the same wine again. The merchant may also have added that wine
+    /// already, under any number.
+    private PlannedRow otherBottling(
+            SheetRow row,
+            Map<String, String> cells,
+            Map<String, String> sibling,
+            List<ImportRemark> remarks) {
+        var number = sibling.get("sku") + "-" + KnownWines.otherBottling(sibling, cells);
+        boolean hasVintage = cells.containsKey("vintage") || cells.containsKey("nonVintage");
+        Map<String, String> completed = new HashMap<>(sibling);
+        completed.keySet().retainAll(INHERITED);
+        if (hasVintage) {
+            completed.keySet().removeAll(Set.of("vintage", "nonVintage"));
+        }
+        completed.putAll(cells);
+        completed.remove("sku");
+        var found = known.withSku(number).isEmpty() ? find(completed) : known.withSku(number);
+        if (!found.isEmpty()) {
+            cells.remove("sku");
+            return addOrChange(row, cells, found, remarks);
+        }
+        completed.put("sku", number);
+        remarks.add(
+                ImportRemark.of(
+                        "sku",
+                        Code.NEW_NUMBER,
+                        number,
+                        "is that of another vintage or size, so this wine is added as " + number));
+        return add(row, completed, remarks);
+    }
+
+    /// The producer and the size for the whole list count here, because the wines that an earlier
+    /// import of the list has added have them.
+    private List<Map<String, String>> find(Map<String, String> cells) {
+        Map<String, String> identity = new HashMap<>(cells);
+        identity.putIfAbsent(
+                "producer", defaults.getOrDefault("producer", cells.getOrDefault("name", "")));
+        identity.computeIfAbsent("bottleMl", defaults::get);
+        return known.find(identity);
+    }
+
+    private PlannedRow addOrChange(
+            SheetRow row,
+            Map<String, String> cells,
+            List<Map<String, String>> found,
+            List<ImportRemark> remarks) {
+        if (found.isEmpty()) {
+            return add(row, cells, remarks);
+        }
+        if (found.size() > 1) {
+            var candidates = found.stream().map(ImportPlan::idOf).toList();
+            remarks.add(
+                    ImportRemark.of(
+                            ProductSheet.ID,
+                            Code.AMBIGUOUS,
+                            "",
+                            "is needed: the shop has this wine as " + candidates));
+            return PlannedRow.leftOut(row.number(), cells, remarks);
+        }
+        if (mode != ImportMode.ALL_OR_NOTHING && KnownWines.isOtherWine(found.getFirst(), cells)) {
+            remarks.add(ImportRules.otherWine("name", found.getFirst()));
+            return PlannedRow.leftOut(row.number(), cells, remarks);
+        }
+        return change(row, cells, found.getFirst(), remarks);
+    }
+
+    private PlannedRow add(SheetRow row, Map<String, String> cells, List<ImportRemark> remarks) {
+        defaultsFor(row).forEach(cells::putIfAbsent);
+        if (mode != ImportMode.ALL_OR_NOTHING) {
+            cells.putIfAbsent(ProductSheet.INITIAL_STOCK, "0");
+            if (cells.containsKey("name")
+                    && cells.putIfAbsent("producer", cells.get("name")) == null) {
+                remarks.add(
+                        ImportRemark.of(
+                                "producer",
+                                Code.NO_PRODUCER,
+                                "",
+                                "is missing, so the wine's name is taken"));
+            }
+        }
+        row.inferred()
+                .forEach((field, value) -> {
+                    if (cells.putIfAbsent(field, value) == null) {
+                        remarks.add(
+                                ImportRemark.of(
+                                        field,
+                                        Code.INFERRED,
+                                        value,
+                                        "is not stated, so " + value + " is assumed"));
+                    }
+                });
+        var name = cells.getOrDefault("name", "");
+        var producer = cells.getOrDefault("producer", "");
+        if (mode == ImportMode.GUIDED && ProducerNames.isRepeated(name, producer)) {
+            remarks.add(
+                    ImportRemark.of(
+                            "producer",
+                            Code.UNLIKELY,
+                            producer + " " + name,
+                            "has a word that the name repeats, so the title has it twice"));
+        }
+        var id = new ProductId(ids.next());
+        cells.put(ProductSheet.ID, id.toString());
+        var step = new ImportStep(row.number(), id, true, false, Map.copyOf(cells));
+        if (rules.apply(step, null, remarks) == null) {
+            if (mode == ImportMode.GUIDED) {
+                // The merchant knows a draft by its name, or else by its producer.
+                cells.computeIfAbsent("name", _ -> cells.get("producer"));
+            }
+            if (mode != ImportMode.GUIDED || !cells.containsKey("name")) {
+                return PlannedRow.leftOut(row.number(), cells, remarks);
+            }
+            step = IncompleteWine.withoutFaultyCells(step.with(cells), remarks);
+        }
+        if (!IncompleteWine.lacksIdentity(remarks)) {
+            known.add(step.cells());
+        } else if (cells.containsKey("sku")) {
+            known.addSku(KnownWines.sku(cells), step.cells());
+        }
+        firstRows.put(id.toString(), new FirstRow(row.number(), row.text("price")));
+        var outcome = ImportRemark.hasFault(remarks) ? Outcome.INCOMPLETE : Outcome.CREATED;
+        return new PlannedRow(row.number(), outcome, step.cells(), step, List.of(), remarks);
+    }
+
+    /// The country for the whole list gives way to another one that the row's region shows.
+    private Map<String, String> defaultsFor(SheetRow row) {
+        var shown = row.inferred().get("country");
+        var usual = defaults.get("country");
+        if (mode != ImportMode.GUIDED
+                || shown == null
+                || usual == null
+                || WrittenWords.isSameCountry(shown, usual)) {
+            return defaults;
+        }
+        Map<String, String> others = new HashMap<>(defaults);
+        others.remove("country");
+        return others;
+    }
+
+    private PlannedRow change(
+            SheetRow row,
+            Map<String, String> cells,
+            Map<String, String> wine,
+            List<ImportRemark> remarks) {
+        var first = firstRows.get(idOf(wine));
+        if (first != null) {
+            // With another price, it is probably another size or a wine whose name is cut short.
+            boolean mayBeOther =
+                    mode == ImportMode.GUIDED
+                            && !row.hasId()
+                            && row.text("sku").isEmpty()
+                            && !row.text("price").equals(first.price());
+            var field = mayBeOther && !cells.containsKey("bottleMl") ? "bottleMl" : "name";
+            remarks.add(
+                    ImportRemark.of(
+                            row.hasId() ? ProductSheet.ID : field,
+                            Code.DUPLICATE,
+                            String.valueOf(first.number()),
+                            "is the same wine as in row " + first.number()));
+            return mayBeOther
+                    ? add(row, cells, remarks)
+                    : PlannedRow.leftOut(row.number(), wine, remarks);
+        }
+        remarks.removeIf(remark -> row.repeats(wine, remark.field()));
+        keepOnlyChanges(row, cells, wine);
+        var stock = cells.remove(ProductSheet.INITIAL_STOCK);
+        if (stock != null && !stock.equals("0")) {
+            remarks.add(
+                    ImportRemark.of(
+                            ProductSheet.INITIAL_STOCK,
+                            Code.STOCK_KEPT,
+                            stock,
+                            "is not added, because the shop has this wine already; enter a receipt"));
+        }
+        if (!known.withSku(KnownWines.sku(cells)).isEmpty()) {
+            var holder = known.withSku(KnownWines.sku(cells)).getFirst();
+            remarks.add(
+                    ImportRemark.of(
+                            "sku",
+                            Code.OTHER_WINE,
+                            KnownWines.label(holder),
+                            "is that of another wine"));
+        }
+        var step =
+                new ImportStep(
+                        row.number(),
+                        new ProductId(UUID.fromString(idOf(wine))),
+                        false,
+                        row.hasId(),
+                        Map.copyOf(cells));
+        var product = cells.isEmpty() ? null : rules.apply(step, wine, remarks);
+        if (ImportRemark.hasFault(remarks)) {
+            return PlannedRow.leftOut(row.number(), wine, remarks);
+        }
+        firstRows.put(idOf(wine), new FirstRow(row.number(), row.text("price")));
+        if (!KnownWines.sku(cells).isEmpty()) {
+            known.addSku(KnownWines.sku(cells), wine);
+        }
+        var changes = product == null ? List.<ChangedCell>of() : rules.changes(wine, product);
+        return changes.isEmpty()
+                ? new PlannedRow(row.number(), Outcome.UNCHANGED, wine, null, changes, remarks)
+                : new PlannedRow(row.number(), Outcome.CHANGED, wine, step, changes, remarks);
+    }
+
+    /// Removes the cells that say what the shop has already, so that the step does not undo what
+    /// staff change while the import runs.
+    private static void keepOnlyChanges(
+            SheetRow row, Map<String, String> cells, Map<String, String> wine) {
+        cells.entrySet()
+                .removeIf(cell ->
+                        cell.getValue().equals(wine.getOrDefault(cell.getKey(), ""))
+                                || row.repeats(wine, cell.getKey()));
+        // An empty cell would bring back the default, and so publish a draft.
+        List.of(ProductSheet.FOR_SALE, ProductSheet.STATUS, "featured")
+                .forEach(field -> cells.remove(field, ""));
+        if (KnownWines.sku(cells).equals(KnownWines.sku(wine))) {
+            cells.remove("sku");
+        }
+        if (KnownWines.barcode(cells).equals(KnownWines.barcode(wine))) {
+            cells.remove("barcode");
+        }
+    }
+
+    private static String idOf(Map<String, String> wine) {
+        return Objects.requireNonNull(wine.get(ProductSheet.ID));
+    }
+
+    private record FirstRow(int number, String price) {}
+}

@@ -1,0 +1,43 @@
+package com.winemall.product.imports.text;
+
+import com.winemall.product.vocabulary.TermList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Tells the country from a region or from a word such as `French`.
+public final class Places {
+
+    private static final Map<String, List<String>> BY_COUNTRY = byCountry();
+    private static final Phrases PHRASES = new Phrases(BY_COUNTRY);
+
+    private Places() {}
+
+    public static Stream<String> names() {
+        return BY_COUNTRY.values().stream().flatMap(List::stream);
+    }
+
+    /// Returns the English name of the country, if all places in the text lie in the same one.
+    public static Optional<String> countryIn(String text) {
+        var countries =
+                PHRASES.in(text).stream().filter(it -> !it.equals(Phrases.UNKNOWN)).toList();
+        return countries.size() == 1 ? Optional.of(countries.getFirst()) : Optional.empty();
+    }
+
+    public static boolean isPlace(String text) {
+        return !PHRASES.in(text).contains(Phrases.UNKNOWN) && countryIn(text).isPresent();
+    }
+
+    private static Map<String, List<String>> byCountry() {
+        var places = WordLists.read("places");
+        for (var region : TermList.REGIONS.all()) {
+            var largest = TermList.REGIONS.filedUnder(region.en()).getLast().en();
+            places.values().stream()
+                    .filter(it -> it.contains(largest))
+                    .forEach(it -> it.addAll(TermList.REGIONS.names(region.en())));
+        }
+        places.forEach((country, names) -> names.addAll(TermList.COUNTRIES.names(country)));
+        return places;
+    }
+}
