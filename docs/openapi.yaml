@@ -6742,6 +6742,27 @@ paths:
       - SUPPORT
       - ACCOUNTING
       - ADMIN
+  /api/orders/pending:
+    get:
+      description: |-
+        Counts `PENDING` orders, including those whose saga has not started because their `OrderPlaced` event is still in the outbox or in Kafka.
+
+        **Roles:** `ADMIN`.
+      operationId: orderDiagnosticsPending
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PendingOrders"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Count pending orders
+      tags:
+      - OrderDiagnostics
+      x-roles:
+      - ADMIN
   /api/orders/{id}:
     get:
       description: |-
@@ -8223,6 +8244,35 @@ paths:
       - CELLAR
       - SUPPORT
       - ACCOUNTING
+      - ADMIN
+  /api/orders/{id}/trace:
+    get:
+      description: |-
+        Returns the distributed trace of the request that placed the order. The response is empty if no trace was sampled for this ID.
+
+        **Roles:** `ADMIN`.
+      operationId: orderDiagnosticsTrace
+      parameters:
+      - description: The order ID.
+        in: path
+        name: id
+        required: true
+        schema:
+          type: string
+          format: uuid
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OrderTrace"
+          description: OK
+        default:
+          $ref: "#/components/responses/Problem"
+      summary: Retrieve an order's trace
+      tags:
+      - OrderDiagnostics
+      x-roles:
       - ADMIN
   /api/orders/{id}/way-to-pay:
     put:
@@ -11889,6 +11939,16 @@ paths:
           - ROLLBACK_COUPON
           - ROLLBACK_STOCK
           - ORDER_CANCELED
+      - description: The phase to filter by. `COMPENSATED` covers the last 24 hours.
+        in: query
+        name: phase
+        required: false
+        schema:
+          type: string
+          enum:
+          - RUNNING
+          - COMPENSATING
+          - COMPENSATED
       - description: True to return only stuck sagas.
         in: query
         name: stuck
@@ -21277,7 +21337,7 @@ components:
           description: The reply or event that was received.
         messageType:
           type: string
-          description: The type of `message`.
+          description: "The type of the message that was sent or received, if any."
         note:
           type: string
           description: The operator's note.
@@ -21296,6 +21356,9 @@ components:
           - STOCK_LOST
           - WAIT_EXPIRED
           - SOLD_AT_COUNTER
+        service:
+          type: string
+          description: The service that the orchestrator exchanged the message with.
         state:
           type: string
           description: The saga state after this entry.
@@ -23257,6 +23320,17 @@ components:
       - addressChangeable
       - invoices
       - pending
+    OrderTrace:
+      type: object
+      description: An order's distributed trace.
+      properties:
+        traceId:
+          type: string
+          description: The W3C trace ID; absent unless the request was sampled.
+        url:
+          type: string
+          description: The link to the trace; absent unless `winemall.tracing.viewer-url`
+            is set.
     OrderView:
       type: object
       description: An order.
@@ -24736,6 +24810,16 @@ components:
       - commandId
       - direction
       - step
+    PendingOrders:
+      type: object
+      description: The orders that await their saga's first outcome.
+      properties:
+        orders:
+          type: integer
+          format: int64
+          description: The number of orders.
+      required:
+      - orders
     PickupForm:
       type: object
       description: The pick-up settings to save.
@@ -26887,9 +26971,15 @@ components:
           description: "The open sagas, by state."
           items:
             $ref: "#/components/schemas/Open"
+        undecided:
+          type: integer
+          format: int64
+          description: "The number of open sagas that have not yet published an outcome,\
+            \ so their orders are `PENDING`."
       required:
       - minutes
       - open
+      - undecided
     SagaView:
       type: object
       description: An order's saga.
@@ -30530,6 +30620,7 @@ x-tagGroups:
 - name: Operations
   tags:
   - Saga
+  - OrderDiagnostics
   - DeadLetters
   - ShopAudit
   - Finding

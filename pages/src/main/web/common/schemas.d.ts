@@ -424,6 +424,9 @@ export interface paths {
     "/api/orders/changes": {
         get: operations["changedOrderChanges"];
     };
+    "/api/orders/pending": {
+        get: operations["orderDiagnosticsPending"];
+    };
     "/api/orders/{id}": {
         get: operations["orderOne"];
     };
@@ -505,6 +508,9 @@ export interface paths {
     };
     "/api/orders/{id}/timeline": {
         get: operations["timelineTimeline"];
+    };
+    "/api/orders/{id}/trace": {
+        get: operations["orderDiagnosticsTrace"];
     };
     "/api/orders/{id}/way-to-pay": {
         put: operations["directPaymentChoose"];
@@ -2330,6 +2336,7 @@ export interface components {
             messageType?: string;
             note?: string;
             reason?: "STOCK_OUT" | "COUPON_REJECTED" | "PRODUCT_NOT_FOUND" | "PAYMENT_TIMEOUT" | "CUSTOMER_REQUEST" | "OPERATOR" | "INELIGIBLE" | "OVERDUE" | "STOCK_LOST" | "WAIT_EXPIRED" | "SOLD_AT_COUNTER";
+            service?: string;
             state: "ORDER_PENDING" | "CHECK_COUPON" | "CHECK_STOCK" | "AWAIT_STOCK" | "APPLY_COUPON" | "ORDER_COMPLETED" | "COMMIT_STOCK" | "ORDER_PAID" | "ROLLBACK_COMMIT" | "ROLLBACK_COUPON" | "ROLLBACK_STOCK" | "ORDER_CANCELED";
             step?: string;
         };
@@ -2746,6 +2753,10 @@ export interface components {
             invoices: components["schemas"]["InvoiceView"][];
             pending: boolean;
         };
+        OrderTrace: {
+            traceId?: string;
+            url?: string;
+        };
         OrderView: {
             addressChangedAt?: string;
             bought?: components["schemas"]["BoughtLine"][];
@@ -3101,6 +3112,9 @@ export interface components {
             commandId: string;
             direction: "FORWARD" | "COMPENSATE";
             step: string;
+        };
+        PendingOrders: {
+            orders: number;
         };
         PickupForm: {
             collectWithin: string;
@@ -3569,6 +3583,7 @@ export interface components {
         SagaSummary: {
             minutes: components["schemas"]["Minute"][];
             open: components["schemas"]["Open"][];
+            undecided: number;
         };
         SagaView: {
             couponProblem?: "UNKNOWN" | "NOT_YOURS" | "USED" | "EXPIRED" | "NOT_YET_VALID" | "BELOW_MINIMUM";
@@ -6948,6 +6963,16 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
+    orderDiagnosticsPending: {
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["PendingOrders"];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
     orderOne: {
         parameters: {
             path: {
@@ -7521,6 +7546,21 @@ export interface operations {
             200: {
                 content: {
                     "application/json": components["schemas"]["TimelineEntry"][];
+                };
+            };
+            default: components["responses"]["Problem"];
+        };
+    };
+    orderDiagnosticsTrace: {
+        parameters: {
+            path: {
+                id: string;
+            };
+        };
+        responses: {
+            200: {
+                content: {
+                    "application/json": components["schemas"]["OrderTrace"];
                 };
             };
             default: components["responses"]["Problem"];
@@ -8787,6 +8827,7 @@ export interface operations {
         parameters: {
             query?: {
                 state?: "ORDER_PENDING" | "CHECK_COUPON" | "CHECK_STOCK" | "AWAIT_STOCK" | "APPLY_COUPON" | "ORDER_COMPLETED" | "COMMIT_STOCK" | "ORDER_PAID" | "ROLLBACK_COMMIT" | "ROLLBACK_COUPON" | "ROLLBACK_STOCK" | "ORDER_CANCELED";
+                phase?: "RUNNING" | "COMPENSATING" | "COMPENSATED";
                 stuck?: boolean;
                 reason?: "STOCK_OUT" | "COUPON_REJECTED" | "PRODUCT_NOT_FOUND" | "PAYMENT_TIMEOUT" | "CUSTOMER_REQUEST" | "OPERATOR" | "INELIGIBLE" | "OVERDUE" | "STOCK_LOST" | "WAIT_EXPIRED" | "SOLD_AT_COUNTER";
                 q?: string;

@@ -8,7 +8,7 @@ import type { Outcome, Summary } from "./api";
 import { Chart } from "./Chart";
 import { useDatabaseFaults } from "./Databases";
 import { letterColumns } from "./DeadLettersPage";
-import { Stuck } from "./order/SagasPage";
+import { Stuck } from "./saga/SagasPage";
 import { usePaymentFaults } from "./order/PaymentsPage";
 import { Rows } from "./Rows";
 import { Runbook } from "./Runbook";

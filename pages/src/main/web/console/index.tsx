@@ -33,7 +33,7 @@ import { SlipsPage } from "./packing/SlipsPage";
 import { PaymentsPage } from "./order/PaymentsPage";
 import { PickupPage } from "./order/PickupPage";
 import { ReturnsPage } from "./order/ReturnsPage";
-import { SagasPage } from "./order/SagasPage";
+import { SagasPage } from "./saga/SagasPage";
 import { TransfersPage } from "./order/TransfersPage";
 import paths from "./paths.json";
 import { PriceChangePage } from "./prices/PriceChangePage";

@@ -1,11 +1,11 @@
 import type { Order } from "../../common/api";
 import { apiPath } from "../../common/apiPath";
-import { day, milliseconds, seconds, time } from "../../common/format";
+import { day, seconds, time } from "../../common/format";
 import { hasEnded } from "../../common/orderFacts";
 import { Parcels } from "../../common/Parcels";
 import { useLoaded } from "../../common/useLoaded";
 import { withElement } from "../../common/withElement";
-import type { LogEntry, Saga } from "../api";
+import type { Saga } from "../api";
 import { Fact } from "../Fact";
 import { Runbook } from "../Runbook";
 import { Since } from "../Since";
@@ -24,10 +24,10 @@ import { Refunds } from "./Refunds";
 import { Replacements } from "./Replacements";
 import { Returns } from "./Returns";
 import { needsStaff, SagaActions } from "./SagaActions";
-import { waitsFor } from "./SagasPage";
+import { SagaSection } from "../saga/SagaSection";
+import { waitsFor } from "../saga/SagasPage";
 import { StaffActions } from "./StaffActions";
-import { Track } from "./Track";
-import { Board, Head, Table } from "../Board";
+import { Board } from "../Board";
 import { ShortNotice } from "../counter/ShortNotice";
 import { FormerContact } from "../customer/FormerContact";
 import { boxPathOf } from "../packing/box";
@@ -37,7 +37,7 @@ const PACE = 3_000;
 const SLOW_PACE = 10_000;
 
 /** An order with its lines, its money, its customer and the actions that staff can take.
- * Administrators can also unfold the steps and messages of its saga. */
+ * Administrators also see the sequence diagram of its saga. */
 export function OrderPage({ id }: { id: string }) {
   const saga = useLoaded(
     may("sagas") ? apiPath("/api/sagas/{orderId}", { orderId: id }) : undefined,
@@ -111,6 +111,7 @@ export function OrderPage({ id }: { id: string }) {
       <Facts order={order.data} />
       {it?.stuckReason && <WhyStuck saga={it} />}
       {it && needsStaff(it) && sagaActions}
+      {it && <SagaSection saga={it} />}
       {may("payments") && <Disputes order={order.data} />}
       <MoneyEntries order={order.data} reload={reload} />
       <Returns withdrawals={withdrawals} reload={reload} />
@@ -118,15 +119,6 @@ export function OrderPage({ id }: { id: string }) {
       {may("invoices") && <OrderInvoices order={order.data} />}
       <Replacements orders={replacements.data ?? []} />
       <StaffActions id={id} />
-      {it && (
-        <details class="technical">
-          <summary>{text.sagaDetails}</summary>
-          <div class="stack wide">
-            <Track saga={it} hasCoupon={hasCoupon} />
-            {it.log && <Log entries={it.log} />}
-          </div>
-        </details>
-      )}
     </Board>
   );
 }
@@ -219,32 +211,3 @@ function WhyStuck({ saga }: { saga: Saga }) {
     </Section>
   );
 }
-
-function Log({ entries }: { entries: LogEntry[] }) {
-  return (
-    <Table label={text.log}>
-      <Head titles={[text.at, text.what, text.message, text.note]} />
-      <tbody>
-        {entries.toReversed().map((entry) => (
-          <tr>
-            <td>{milliseconds(entry.at)}</td>
-            <td>{text.logKinds[entry.kind] ?? entry.kind}</td>
-            <td>
-              <code>{entry.messageType ?? entry.step}</code>
-            </td>
-            <td>{noteOf(entry)}</td>
-          </tr>
-        ))}
-      </tbody>
-    </Table>
-  );
-}
-
-const noteOf = ({ actor, note, attempt, reason, state }: LogEntry) =>
-  actor
-    ? `${actor}${text.colon} ${note ?? ""}`
-    : attempt && attempt > 1
-      ? text.time({ count: attempt })
-      : reason
-        ? text.reasons[reason]
-        : text.states[state];

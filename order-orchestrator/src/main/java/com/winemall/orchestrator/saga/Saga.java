@@ -104,7 +104,7 @@ public record Saga(
     }
 
     public boolean isEnded() {
-        return state == SagaState.ORDER_CANCELED || state == SagaState.ORDER_PAID;
+        return state.isEnded();
     }
 
     /// A saga command that is awaiting its reply.

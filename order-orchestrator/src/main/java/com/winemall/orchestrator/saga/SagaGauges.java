@@ -47,7 +47,7 @@ class SagaGauges {
         Map<String, Double> ages = new HashMap<>();
         Map<String, Double> waiting = new HashMap<>();
         for (var state : SagaState.values()) {
-            if (state != SagaState.ORDER_PAID && state != SagaState.ORDER_CANCELED) {
+            if (!state.isEnded()) {
                 sagas.put(state.name(), 0.0);
                 ages.put(state.name(), 0.0);
             }

@@ -40,7 +40,14 @@ public interface SagaQueries {
     record Minute(Instant at, long paid, long notPaidInTime, long outOfStock, long cancelled) {}
 
     /// @param oldest when the oldest saga was started
-    record Group(SagaState state, boolean paused, long sagas, Instant oldest, long stuck) {}
+    /// @param undecided how many have not yet published an outcome
+    record Group(
+            SagaState state,
+            boolean paused,
+            long sagas,
+            Instant oldest,
+            long stuck,
+            long undecided) {}
 
     record Entry(Saga saga, Instant createdAt, Instant updatedAt) {}
 
@@ -48,6 +55,7 @@ public interface SagaQueries {
     ///   ID, a coupon code, or part of a wine name or cancellation note
     record Search(
             @Nullable SagaState state,
+            @Nullable SagaPhase phase,
             @Nullable Boolean stuck,
             @Nullable CancelReason reason,
             @Nullable String text) {
@@ -57,7 +65,11 @@ public interface SagaQueries {
         }
 
         public boolean isAll() {
-            return state == null && stuck == null && reason == null && text == null;
+            return state == null
+                    && phase == null
+                    && stuck == null
+                    && reason == null
+                    && text == null;
         }
     }
 

@@ -20,6 +20,10 @@ public enum SagaState {
     /// All steps are compensated.
     ORDER_CANCELED;
 
+    public boolean isEnded() {
+        return this == ORDER_PAID || this == ORDER_CANCELED;
+    }
+
     /// Whether an operator may cancel the saga. A completed order is cancelled through
     /// order-service.
     boolean isCancelable() {

@@ -740,10 +740,7 @@ class ConsoleIT extends ConsoleTest {
         assertThat(page.locator("main section").first())
                 .containsText(
                         Pattern.compile("Cuvée.*2.*250,000 won.*500,000 won.*Total450,000 won"));
-        var messages = page.locator(".technical td code:not(:empty)");
-        assertThat(messages.first()).isHidden();
-        page.getByText("Processing history").click();
-        assertThat(messages.first()).isVisible();
+        assertThat(page.locator(".saga-sequence").getByText("CouponRedeemed")).isVisible();
     }
 
     @Test

@@ -5,6 +5,7 @@ import static com.winemall.shop.Shop.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.LoadState;
@@ -302,6 +303,20 @@ class PicturesIT extends ConsoleTest {
             page.waitForLoadState(LoadState.NETWORKIDLE);
             picture.addFrame(Duration.ofSeconds(3));
         }
+    }
+
+    @Test
+    @Order(11)
+    void stock_rollback() {
+        var order =
+                newCustomer("Sora").order(sample("Talbot"), 1, Map.of("couponCode", "MISTYPED"));
+
+        openConsole("/console/orders/" + order.awaitStatus("CANCELLED").id(), 1400);
+
+        page.locator(".saga-sequence")
+                .screenshot(
+                        new Locator.ScreenshotOptions()
+                                .setPath(PICTURES.resolve("console-saga.png")));
     }
 
     private void assertBottlesLeft(int bottles) {

@@ -117,7 +117,7 @@ class PossibleOrdersIT extends ShoppingTest {
 
             assertRows("/orders", ".lines > li", listed.size());
             assertRows("/console/orders", "tbody tr", listed.size());
-            assertRows("/console/sagas", "tbody tr", listed.size());
+            assertRows("/console/sagas?page=0", "tbody tr", listed.size());
             // An empty status lists all.
             assertRows("/console/packing?status=", "tbody tr", listed.size());
         }

@@ -12,6 +12,7 @@ import com.winemall.contracts.order.OrderEvent.OrderReduced;
 import com.winemall.contracts.topic.Topics;
 import com.winemall.orchestrator.saga.Direction;
 import com.winemall.orchestrator.saga.LogEntry;
+import com.winemall.orchestrator.saga.SagaPhase;
 import com.winemall.orchestrator.saga.SagaQueries;
 import com.winemall.orchestrator.saga.SagaQueries.Entry;
 import com.winemall.orchestrator.saga.SagaQueries.Group;
@@ -53,6 +54,16 @@ class JdbcSagaQueries implements SagaQueries {
              or state = 'ORDER_COMPLETED'
                 and due_at < :dueBefore
                 and (data ->> 'paymentDueAt')::timestamptz + :margin * interval '1 millisecond' < :now)
+            """;
+
+    /// Sagas that have ended are neither due nor paused. Both terms have a partial index.
+    private static final String OPEN = "(due_at is not null or paused)";
+
+    /// The last reply of a compensated saga is the one to its last compensation.
+    private static final String COMPENSATED =
+            """
+            ended_at >= :now::timestamptz - interval '24 hours'
+            and state = 'ORDER_CANCELED' and data ->> 'answered' like '%/compensate'
             """;
 
     private static final String HAS_ID =
@@ -155,7 +166,7 @@ class JdbcSagaQueries implements SagaQueries {
     public List<Entry> search(
             Search search, Instant now, @Nullable OrderId after, long offset, int size) {
         var where = where(search);
-        if (search.text() != null || search.stuck() != null) {
+        if (search.text() != null || search.stuck() != null || search.phase() != null) {
             // Without the subquery, PostgreSQL would walk through all sagas, newest first, to find
             // the few that match. A sequential scan is faster.
             where = "where order_id = any(array(select order_id from saga " + where + "))";
@@ -193,7 +204,9 @@ class JdbcSagaQueries implements SagaQueries {
         return statement(
                         """
                         select state, paused, count(*) as sagas, min(created_at) as oldest,
-                               count(*) filter (where %s) as stuck
+                               count(*) filter (where %s) as stuck,
+                               count(*) filter (where state not in ('AWAIT_STOCK', 'ORDER_COMPLETED')
+                                                  and data ->> 'paymentDueAt' is null) as undecided
                         from (select state, paused, attempts, data, due_at, created_at
                               from saga where due_at is not null
                               union all
@@ -240,6 +253,12 @@ class JdbcSagaQueries implements SagaQueries {
         if (search.state() != null) {
             where.append(" and state = '" + search.state() + "'");
         }
+        if (search.state() != null && !search.state().isEnded()) {
+            where.append(" and " + OPEN);
+        }
+        if (search.phase() != null) {
+            where.append(" and ").append(isIn(search.phase()));
+        }
         if (search.reason() != null) {
             where.append(" and reason = '" + search.reason() + "'");
         }
@@ -247,11 +266,18 @@ class JdbcSagaQueries implements SagaQueries {
             where.append(" and ").append(matches(search.text()));
         }
         if (search.stuck() != null) {
-            // Sagas that have ended are neither due nor paused.
-            where.append(search.stuck() ? " and (due_at is not null or paused) and " : " and not ")
+            where.append(search.stuck() ? " and " + OPEN + " and " : " and not ")
                     .append("coalesce(" + STUCK + ", false)");
         }
         return where.toString();
+    }
+
+    private static String isIn(SagaPhase phase) {
+        return switch (phase) {
+            case RUNNING -> OPEN + " and reason is null";
+            case COMPENSATING -> OPEN + " and reason is not null";
+            case COMPENSATED -> COMPENSATED;
+        };
     }
 
     private static Map<String, Object> parameters(Search search) {

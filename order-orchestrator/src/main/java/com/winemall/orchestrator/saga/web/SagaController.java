@@ -6,6 +6,7 @@ import com.winemall.orchestrator.saga.EndedSagas;
 import com.winemall.orchestrator.saga.OperatorHandler;
 import com.winemall.orchestrator.saga.SagaMessage.OperatorAction;
 import com.winemall.orchestrator.saga.SagaMessage.OperatorRequest;
+import com.winemall.orchestrator.saga.SagaPhase;
 import com.winemall.orchestrator.saga.SagaQueries;
 import com.winemall.orchestrator.saga.SagaQueries.Entry;
 import com.winemall.orchestrator.saga.SagaQueries.Search;
@@ -65,6 +66,7 @@ class SagaController {
     }
 
     /// @param state the saga state to filter by
+    /// @param phase the phase to filter by. `COMPENSATED` covers the last 24 hours
     /// @param stuck true to return only stuck sagas
     /// @param reason the cancellation reason to filter by
     /// @param q an order ID or its last eight characters, a customer or product ID, a coupon code,
@@ -79,12 +81,13 @@ class SagaController {
     @GetMapping
     PageOf<SagaView> search(
             @RequestParam(required = false) @Nullable SagaState state,
+            @RequestParam(required = false) @Nullable SagaPhase phase,
             @RequestParam(required = false) @Nullable Boolean stuck,
             @RequestParam(required = false) @Nullable CancelReason reason,
             @RequestParam(required = false) @Nullable String q,
             @Valid Paging paging) {
         var now = clock.instant();
-        var search = new Search(state, stuck, reason, q);
+        var search = new Search(state, phase, stuck, reason, q);
         var after = paging.after() == null ? null : new OrderId(paging.after());
         var entries = queries.search(search, now, after, paging.offset(), paging.size());
         var reasons = stuckReasons.of(entries.stream().map(Entry::saga).toList(), now);

@@ -11,7 +11,9 @@ import java.util.Map;
 ///
 /// @param open the open sagas, by state
 /// @param minutes the sagas that ended in each minute of the last hour
-record SagaSummary(List<Open> open, List<Minute> minutes) {
+/// @param undecided the number of open sagas that have not yet published an outcome, so their
+///   orders are `PENDING`
+record SagaSummary(List<Open> open, List<Minute> minutes, long undecided) {
 
     static SagaSummary of(List<Group> groups, List<Minute> minutes) {
         Map<SagaState, Open> open = new EnumMap<>(SagaState.class);
@@ -25,7 +27,10 @@ record SagaSummary(List<Open> open, List<Minute> minutes) {
                                     one.sagas() + other.sagas(),
                                     one.stuck() + other.stuck()));
         }
-        return new SagaSummary(List.copyOf(open.values()), minutes);
+        return new SagaSummary(
+                List.copyOf(open.values()),
+                minutes,
+                groups.stream().mapToLong(Group::undecided).sum());
     }
 
     /// The open sagas in one state.

@@ -12,7 +12,6 @@ import com.winemall.contracts.ProductId;
 import com.winemall.contracts.Shortage;
 import com.winemall.contracts.Titled;
 import com.winemall.contracts.order.OrderEvent.OrderReduced;
-import com.winemall.contracts.topic.Topic;
 import com.winemall.orchestrator.saga.LogEntry;
 import com.winemall.orchestrator.saga.Saga;
 import com.winemall.orchestrator.saga.Saga.Pending;
@@ -157,12 +156,15 @@ record SagaView(
     /// A saga log entry.
     ///
     /// @param entry the stored entry
-    /// @param messageType the type of `message`
-    record LogView(@JsonUnwrapped LogEntry entry, @Nullable String messageType) {
+    /// @param messageType the type of the message that was sent or received, if any
+    /// @param service the service that the orchestrator exchanged the message with
+    record LogView(
+            @JsonUnwrapped LogEntry entry, @Nullable String messageType, @Nullable String service) {
 
         static LogView of(LogEntry entry) {
-            var message = entry.message();
-            return new LogView(entry, message == null ? null : Topic.nameOf(message.getClass()));
+            return LoggedMessage.of(entry)
+                    .map(it -> new LogView(entry, it.name(), it.service()))
+                    .orElseGet(() -> new LogView(entry, null, null));
         }
     }
 }

@@ -30,6 +30,7 @@ import com.winemall.contracts.product.StockCommand.ReserveStock;
 import com.winemall.contracts.topic.Topics;
 import com.winemall.orchestrator.OrchestratorServiceTest;
 import com.winemall.orchestrator.OtherServices;
+import com.winemall.orchestrator.saga.SagaPhase;
 import com.winemall.orchestrator.saga.SagaState;
 import com.winemall.test.SlowConsumer;
 import com.winemall.test.TestClock;
@@ -114,6 +115,38 @@ class OperatorIT {
     }
 
     @Test
+    void a_compensated_saga_passes_each_phase_and_its_log_names_each_message() {
+        var order = mall.bringTo(SagaState.APPLY_COUPON, mall.anOrderWithCoupon());
+        assertThat(phasesOf(order)).containsExactly(SagaPhase.RUNNING);
+
+        move(order, "cancel", "{\"reason\":\"recalled\"}").expectStatus().isAccepted();
+        mall.reply(couponReturned(order));
+        mall.awaitCommand(order, ReleaseStock.class);
+        assertThat(phasesOf(order)).containsExactly(SagaPhase.COMPENSATING);
+        mall.reply(released(order));
+        mall.awaitOutcome(order, OrderCanceled.class);
+
+        assertThat(phasesOf(order)).containsExactly(SagaPhase.COMPENSATED);
+        assertThat(saga(order).get("log").findParents("service"))
+                .map(it -> it.get("messageType").asString() + " " + it.get("service").asString())
+                .containsExactly(
+                        "OrderPlaced order-service",
+                        "ReserveStock product-service",
+                        "StockReserved product-service",
+                        "RedeemCoupon coupon-service",
+                        "ReturnCoupon coupon-service",
+                        "CouponReturned coupon-service",
+                        "ReleaseStock product-service",
+                        "StockReleased product-service",
+                        "OrderCanceled order-service");
+    }
+
+    private Stream<SagaPhase> phasesOf(OrderPlaced order) {
+        return Stream.of(SagaPhase.values())
+                .filter(phase -> !found("phase=" + phase + "&q=" + id(order)).isEmpty());
+    }
+
+    @Test
     void sagas_are_found_by_state_reason_stuck_order_and_customer_newest_first() {
         var customer = someone();
         var ended = mall.bringTo(SagaState.CHECK_STOCK, orderOf(customer));
@@ -145,6 +178,7 @@ class OperatorIT {
         assertThat(found("q=LEE" + number.substring(0, 4) + "-" + number.substring(4) + " paid"))
                 .containsExactly(id(silent));
         assertThat(found("q=unknown")).isEmpty();
+        assertThat(phasesOf(ended)).as("it had nothing to undo").isEmpty();
         assertThat(found("state=ORDER_COMPLETED&q=" + customer)).containsExactly(id(accepted));
         assertThat(found("reason=STOCK_OUT&q=" + customer)).containsExactly(id(ended));
         assertThat(found("reason=OVERDUE&q=" + customer)).isEmpty();
