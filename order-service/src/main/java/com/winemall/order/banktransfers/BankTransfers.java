@@ -13,6 +13,7 @@ import com.winemall.order.banktransfers.BankTransfer.Obstacle;
 import com.winemall.order.banktransfers.BankTransfer.State;
 import com.winemall.order.banktransfers.BankTransfer.Upload;
 import com.winemall.order.orders.Buyers;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.database.jdbc.SqlTable;
 import com.winemall.starter.jobs.RetentionPolicy;
 import com.winemall.starter.jobs.RetentionPolicyProvider;
@@ -20,9 +21,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.LocalDate;
-import java.time.LocalTime;
 import java.util.Collection;
-import java.util.Currency;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -194,14 +193,7 @@ class BankTransfers implements RetentionPolicyProvider {
         var decidedBy = row.getString("decided_by");
         return new BankTransfer(
                 row.getObject("id", UUID.class),
-                new StatementLine(
-                        row.getObject("booked_on", LocalDate.class),
-                        row.getObject("booked_at", LocalTime.class),
-                        row.getLong("amount"),
-                        Currency.getInstance(row.getString("currency")),
-                        row.getString("payer"),
-                        row.getString("remittance"),
-                        row.getString("bank_reference")),
+                RecordMapper.read(row, StatementLine.class),
                 row.getString("text_hash"),
                 row.getString("order_numbers"),
                 obstacle == null ? null : Obstacle.valueOf(obstacle),

@@ -1,11 +1,11 @@
 package com.winemall.order.invoices;
 
-import static com.winemall.starter.database.jdbc.SqlTimes.instant;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.core.order.Order;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
@@ -38,10 +38,7 @@ class BillingAddresses {
                         "select address, changed_at from billing_address where %s limit 1"
                                 .formatted(condition))
                 .param("id", id)
-                .query((row, _) ->
-                        new Stored(
-                                JSON.readValue(row.getString("address"), BillingAddress.class),
-                                instant(row, "changed_at")))
+                .query(RecordMapper.of(Stored.class))
                 .optional();
     }
 

@@ -1,13 +1,11 @@
 package com.winemall.order.invoices;
 
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
-import static com.winemall.starter.database.jdbc.SqlTimes.instant;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.core.provider.PaymentMode;
-import java.sql.ResultSet;
-import java.sql.SQLException;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -84,8 +82,7 @@ class InvoiceTasks {
                         limit 1
                         """)
                 .param("now", utc(now))
-                .query((row, _) ->
-                        new Task(orderId(row), row.getLong("request"), row.getInt("failures")))
+                .query(RecordMapper.of(Task.class))
                 .optional();
     }
 
@@ -116,7 +113,7 @@ class InvoiceTasks {
 
     Set<OrderId> orders() {
         return inMode("select order_id from invoice_task where test = :test")
-                .query((row, _) -> orderId(row))
+                .query((row, _) -> new OrderId(row.getObject("order_id", UUID.class)))
                 .set();
     }
 
@@ -129,27 +126,19 @@ class InvoiceTasks {
     List<InvoiceFailure> failures(int max) {
         return inMode(
                         """
-                        select order_id, failures, error, due_at from invoice_task
+                        select order_id, failures as attempts, error, due_at as next_attempt_at
+                        from invoice_task
                         where test = :test and failures > 0
                         order by order_id
                         limit :max
                         """)
                 .param("max", max)
-                .query((row, _) ->
-                        new InvoiceFailure(
-                                orderId(row),
-                                row.getInt("failures"),
-                                row.getString("error"),
-                                instant(row, "due_at")))
+                .query(RecordMapper.of(InvoiceFailure.class))
                 .list();
     }
 
     private JdbcClient.StatementSpec inMode(String sql) {
         return jdbc.sql(sql).param("test", mode.get().test());
-    }
-
-    private static OrderId orderId(ResultSet row) throws SQLException {
-        return new OrderId(row.getObject("order_id", UUID.class));
     }
 
     record Task(OrderId orderId, long request, int failures) {}

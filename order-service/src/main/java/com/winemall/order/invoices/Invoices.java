@@ -1,17 +1,14 @@
 package com.winemall.order.invoices;
 
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
-import static com.winemall.starter.database.jdbc.SqlTimes.instant;
-import static com.winemall.starter.database.jdbc.SqlTimes.instantOrNull;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
-import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.order.InvoiceIssued;
-import com.winemall.contracts.order.InvoiceKind;
 import com.winemall.order.invoices.document.Invoice;
 import com.winemall.order.invoices.document.InvoiceRenderer;
 import com.winemall.order.orders.core.provider.PaymentMode;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import java.sql.ResultSet;
@@ -41,8 +38,11 @@ class Invoices {
 
     private static final String VIEWS =
             """
-            select id, number, kind, reason, corrects, order_id, customer_id, issued_on, issued_at,
-                   total, vat, test, nullif(missing_letters, '') as missing_letters, erased_at,
+            select id, number, kind, reason, corrects, order_id, customer_id, issued_on as date,
+                   issued_at, test, nullif(missing_letters, '') as missing_letters,
+                   case kind when 'INVOICE' then total else -total end as total,
+                   case kind when 'INVOICE' then vat else -vat end as vat,
+                   erased_at is not null as erased,
                    coalesce(content #>> '{buyer,company}', content #>> '{buyer,name}') as buyer
             from invoice
             """;
@@ -134,14 +134,9 @@ class Invoices {
     }
 
     private static Optional<IssuedDocument> document(ResultSet row) throws SQLException {
-        var content = row.getString("content");
-        return content == null
+        return row.getString("content") == null
                 ? Optional.empty()
-                : Optional.of(
-                        new IssuedDocument(
-                                row.getString("booking"),
-                                instantOrNull(row, "buyer_changed_at"),
-                                JSON.readValue(content, Invoice.class)));
+                : Optional.of(RecordMapper.read(row, IssuedDocument.class));
     }
 
     /// Returns the invoices less the credit notes of each order that has any.
@@ -229,10 +224,7 @@ class Invoices {
                         order by position
                         """)
                 .param("ids", texts(ids, id -> id))
-                .query((row, _) ->
-                        new Entry(
-                                row.getObject("id", UUID.class),
-                                JSON.readValue(row.getString("content"), Invoice.class)))
+                .query(RecordMapper.of(Entry.class))
                 .list();
     }
 
@@ -280,27 +272,7 @@ class Invoices {
     }
 
     private static List<InvoiceView> views(JdbcClient.StatementSpec statement) {
-        return statement.query((row, _) -> view(row)).list();
-    }
-
-    private static InvoiceView view(ResultSet row) throws SQLException {
-        int sign = Invoice.Kind.valueOf(row.getString("kind")).sign();
-        return new InvoiceView(
-                row.getObject("id", UUID.class),
-                row.getString("number"),
-                InvoiceKind.valueOf(row.getString("kind")),
-                Invoice.Reason.valueOf(row.getString("reason")),
-                row.getString("corrects"),
-                new OrderId(row.getObject("order_id", UUID.class)),
-                new CustomerId(row.getObject("customer_id", UUID.class)),
-                row.getString("buyer"),
-                row.getObject("issued_on", LocalDate.class),
-                instant(row, "issued_at"),
-                sign * row.getLong("total"),
-                sign * row.getLong("vat"),
-                row.getBoolean("test"),
-                row.getString("missing_letters"),
-                instantOrNull(row, "erased_at") != null);
+        return statement.query(RecordMapper.of(InvoiceView.class)).list();
     }
 
     record Entry(UUID id, Invoice content) {}

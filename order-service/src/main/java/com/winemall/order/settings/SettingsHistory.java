@@ -1,24 +1,20 @@
 package com.winemall.order.settings;
 
-import static com.winemall.starter.database.jdbc.SqlTimes.instant;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.LocalizedText;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
-import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Who changed which section, when, and from what to what. Rows are only ever added.
@@ -31,9 +27,9 @@ class SettingsHistory {
     /// and the lists that the shop keeps by itself.
     private static final String SELECT =
             """
-            select version, section, changed_by, changed_by_name, changed_at,
-                   jsonb_strip_nulls(value_before - 'text' - 'earlierVersions' - 'removedStores') as value_before,
-                   jsonb_strip_nulls(value_after - 'text' - 'earlierVersions' - 'removedStores') as value_after
+            select version, section, changed_by, changed_by_name, changed_at as at,
+                   jsonb_strip_nulls(value_before - 'text' - 'earlierVersions' - 'removedStores') as before,
+                   jsonb_strip_nulls(value_after - 'text' - 'earlierVersions' - 'removedStores') as after
             from settings_change
             """;
 
@@ -76,7 +72,7 @@ class SettingsHistory {
         return jdbc.sql(
                         SELECT
                                 + "where version in (select max(version) from settings_change group by section) order by version desc")
-                .query(SettingsHistory::change)
+                .query(RecordMapper.of(SettingsChange.class))
                 .list();
     }
 
@@ -96,7 +92,7 @@ select exists (select 1 from settings_change
                 jdbc.sql(SELECT + "order by version desc limit :size offset :offset")
                         .param("size", paging.size())
                         .param("offset", paging.offset())
-                        .query(SettingsHistory::change)
+                        .query(RecordMapper.of(SettingsChange.class))
                         .list();
         return PageOf.of(
                 changes,
@@ -115,22 +111,6 @@ select exists (select 1 from settings_change
                 .param("version", version)
                 .query((row, _) -> JSON.readValue(row.getString(1), LocalizedText.class))
                 .optional();
-    }
-
-    private static SettingsChange change(ResultSet row, int number) throws SQLException {
-        var before = row.getString("value_before");
-        return new SettingsChange(
-                row.getLong("version"),
-                SectionName.valueOf(row.getString("section")),
-                before == null ? null : fields(before),
-                fields(row.getString("value_after")),
-                new CustomerId(row.getObject("changed_by", UUID.class)),
-                row.getString("changed_by_name"),
-                instant(row, "changed_at"));
-    }
-
-    private static Map<String, Object> fields(String json) {
-        return JSON.readValue(json, new TypeReference<>() {});
     }
 
     /// An entry in the settings history.

@@ -13,6 +13,7 @@ import com.winemall.firstcome.pool.AdmissionState;
 import com.winemall.firstcome.pool.ItemKey;
 import com.winemall.firstcome.pool.PoolSequences;
 import com.winemall.firstcome.pool.UnsyncedEnd;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -270,7 +271,7 @@ public class JdbcAdmissions {
                         from place where pool_id = :id
                         """)
                 .param("id", poolId)
-                .query((row, _) -> new PoolSequences(row.getLong("ticket"), row.getLong("number")))
+                .query(RecordMapper.of(PoolSequences.class))
                 .single();
     }
 
@@ -286,10 +287,9 @@ public class JdbcAdmissions {
     /// Returns what [#last] would be if no ticket and no number were left out.
     public PoolSequences counts(UUID poolId) {
         return jdbc.sql(
-                        "select count(*) as tickets, count(distinct number) as numbers from place where pool_id = :id")
+                        "select count(*) as ticket, count(distinct number) as number from place where pool_id = :id")
                 .param("id", poolId)
-                .query((row, _) ->
-                        new PoolSequences(row.getLong("tickets"), row.getLong("numbers")))
+                .query(RecordMapper.of(PoolSequences.class))
                 .single();
     }
 
@@ -356,13 +356,7 @@ public class JdbcAdmissions {
                                 .formatted(UNTOLD_UNITS))
                 .param("ids", texts(poolIds, id -> id))
                 .query(row -> {
-                    sums.put(
-                            readItem(row),
-                            new Sums(
-                                    row.getLong("held"),
-                                    row.getLong("sold"),
-                                    row.getLong("waiting"),
-                                    row.getLong("unsynced")));
+                    sums.put(readItem(row), RecordMapper.read(row, Sums.class));
                 });
         return sums;
     }

@@ -12,6 +12,7 @@ import com.winemall.firstcome.pool.ItemRow;
 import com.winemall.firstcome.pool.PoolRow;
 import com.winemall.firstcome.pool.PoolState;
 import com.winemall.firstcome.pool.PoolTerms;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -306,9 +307,7 @@ public class JdbcPools {
     public List<CountPerSecond> counts(UUID poolId) {
         return jdbc.sql("select at, code, count from pool_second where pool_id = :id order by at")
                 .param("id", poolId)
-                .query((row, _) ->
-                        new CountPerSecond(
-                                instant(row, "at"), row.getString("code"), row.getLong("count")))
+                .query(RecordMapper.of(CountPerSecond.class))
                 .list();
     }
 

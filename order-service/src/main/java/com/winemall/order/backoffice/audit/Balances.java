@@ -11,6 +11,7 @@ import com.winemall.order.orders.Orders;
 import com.winemall.order.orders.core.billing.AmountOwed;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.provider.PaymentMode;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -94,28 +95,25 @@ class Balances implements ComputedFacts {
                 jdbc.sql(PAGE)
                         .params(parameters)
                         .param("test", mode.get().test())
-                        .query((row, _) ->
-                                new Paid(
-                                        new OrderId(row.getObject("order_id", UUID.class)),
-                                        row.getLong("unbooked")))
+                        .query(RecordMapper.of(Paid.class))
                         .list();
-        var ids = page.stream().map(Paid::id).collect(Collectors.toSet());
+        var ids = page.stream().map(Paid::orderId).collect(Collectors.toSet());
         var booked = booked(ids);
         var stored = withTheirBoxes(jdbc, ids);
         var owed = owed(stored.values());
         List<Map<String, @Nullable Object>> facts = new ArrayList<>();
         for (var paid : page) {
             Map<String, @Nullable Object> fact = new LinkedHashMap<>();
-            fact.put("orderId", paid.id().value());
-            fact.put("booked", booked.get(paid.id()));
+            fact.put("orderId", paid.orderId().value());
+            fact.put("booked", booked.get(paid.orderId()));
             fact.put("unbooked", paid.unbooked());
-            var order = Objects.requireNonNull(stored.get(paid.id()));
+            var order = Objects.requireNonNull(stored.get(paid.orderId()));
             // The books have nothing for a corrected order until its money arrives.
             fact.put(
                     "owed",
                     order.offline().isCorrected()
                             ? 0
-                            : Objects.requireNonNull(owed.get(paid.id())).amount());
+                            : Objects.requireNonNull(owed.get(paid.orderId())).amount());
             fact.put("since", order.updatedAt());
             facts.add(fact);
         }
@@ -152,5 +150,5 @@ class Balances implements ComputedFacts {
     }
 
     /// @param unbooked the sum of the refunds that were granted and have no booking
-    private record Paid(OrderId id, long unbooked) {}
+    private record Paid(OrderId orderId, long unbooked) {}
 }

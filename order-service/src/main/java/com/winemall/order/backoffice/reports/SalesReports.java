@@ -14,13 +14,13 @@ import com.winemall.order.backoffice.statement.AmountBreakdown;
 import com.winemall.order.backoffice.statement.Ledger;
 import com.winemall.order.backoffice.workbooks.LookupCache;
 import com.winemall.settings.CurrentSettings;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -134,13 +134,9 @@ class SalesReports {
     private Map<SaleId, ReportedSale> sales(List<SaleId> ids) {
         return jdbc
                 .sql(
-                        "select id, name, kind = 'ALLOCATION' as allocation from sale where id = offer_id and id = any(:ids::uuid[])")
+                        "select id as event_id, name, kind = 'ALLOCATION' as allocation from sale where id = offer_id and id = any(:ids::uuid[])")
                 .param("ids", texts(ids, SaleId::value))
-                .query((row, _) ->
-                        new ReportedSale(
-                                new SaleId(row.getObject("id", UUID.class)),
-                                row.getString("name"),
-                                row.getBoolean("allocation")))
+                .query(RecordMapper.of(ReportedSale.class))
                 .list()
                 .stream()
                 .collect(Collectors.toMap(ReportedSale::eventId, it -> it));

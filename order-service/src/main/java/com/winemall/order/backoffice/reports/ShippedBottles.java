@@ -6,13 +6,12 @@ import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ProductId;
 import com.winemall.order.orders.core.provider.PaymentMode;
 import com.winemall.spreadsheets.DateRange;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import java.util.List;
 import java.util.Objects;
-import java.util.UUID;
 import java.util.function.Supplier;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
-import tools.jackson.databind.json.JsonMapper;
 
 /// Reads which bottles were handed to a carrier, including replacements.
 @Repository
@@ -35,7 +34,7 @@ class ShippedBottles {
                 from shipped
                 join order_reduction on order_id = shipped.id and requested_at > shipped.at
                 cross join lateral (values (shipped.at, false), (requested_at, true)) as entry (at, is_refund))
-            select country, "productId" as wine, max(title::text) as title,
+            select country, "productId" as wine, max(title::text)::jsonb as title,
                    coalesce(sum(bottles) filter (where not is_refund), 0) as sent,
                    coalesce(sum(bottles) filter (where is_refund), 0) as refunded
             from moved
@@ -63,14 +62,7 @@ class ShippedBottles {
                 .param("end", utc(Objects.requireNonNull(days.end())))
                 .param("home", home)
                 .param("test", mode.get().test())
-                .query((row, _) ->
-                        new Row(
-                                row.getString("country"),
-                                new ProductId(row.getObject("wine", UUID.class)),
-                                JsonMapper.shared()
-                                        .readValue(row.getString("title"), LocalizedText.class),
-                                row.getLong("sent"),
-                                row.getLong("refunded")))
+                .query(RecordMapper.of(Row.class))
                 .list();
     }
 

@@ -1,7 +1,6 @@
 package com.winemall.order.backoffice.statement;
 
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
-import static com.winemall.starter.database.jdbc.SqlTimes.instant;
 import static com.winemall.starter.database.jdbc.SqlTimes.instantOrNull;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
@@ -9,12 +8,11 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.PaymentMethod;
 import com.winemall.contracts.SaleId;
-import com.winemall.order.orders.core.order.MoneyEntry;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.pricing.Bill;
-import com.winemall.order.orders.core.pricing.LineItem;
 import com.winemall.order.orders.core.provider.PaymentMode;
 import com.winemall.spreadsheets.DateRange;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -91,8 +89,8 @@ public class MoneyMovements {
     private static final String PAID_ORDERS =
             """
             select customer_order.id, customer_id, sale_id, customer_order.status, lines,
-                   subtotal, discount, delivery_cost, kept_for_box, vat_percent, vat_zone, is_export,
-                   captured_at, %s as paid,
+                   subtotal, discount, delivery_cost, kept_for_box, vat_percent, vat_zone is not null as has_zone_vat,
+                   is_export, captured_at, %s as paid,
                    case when way = 'PROVIDER' then reference end as reference, way,
                    coalesce(fulfilment -> 'address' ->> 'country', erased_country) as country,
                    (select jsonb_agg(jsonb_build_object('before', bill_before, 'after', bill_after,
@@ -117,7 +115,7 @@ public class MoneyMovements {
             select id, customer_id, sale_id, 'NOTPAYED', bill -> 'lines',
                    (bill ->> 'subtotal')::bigint, (bill ->> 'discount')::bigint,
                    (bill ->> 'deliveryCost')::bigint, 0,
-                   withdrawn.vat_percent, withdrawn.vat_zone, withdrawn.is_export,
+                   withdrawn.vat_percent, withdrawn.vat_zone is not null, withdrawn.is_export,
                    paid_at, amount, null, way, country, null,
                    (select jsonb_agg(to_jsonb(entry) - 'number' order by number nulls last)
                     from (%s
@@ -188,11 +186,7 @@ public class MoneyMovements {
                                         .formatted(MOVEMENTS, condition, REBOOKINGS),
                                 days)
                         .param("sale", sale == null ? null : sale.value())
-                        .query((row, _) ->
-                                new Ledger.Key(
-                                        instant(row, "at"),
-                                        new OrderId(row.getObject("order_id", UUID.class)),
-                                        Booking.Kind.valueOf(row.getString("kind"))))
+                        .query(RecordMapper.of(Ledger.Key.class))
                         .list();
         return new Ledger(keys, this::paidOrders);
     }
@@ -244,17 +238,9 @@ public class MoneyMovements {
                 new CustomerId(row.getObject("customer_id", UUID.class)),
                 sale == null ? null : new SaleId(sale),
                 OrderStatus.of(row.getString("status")).isEnded(),
-                new Bill(
-                        listOf(row.getString("lines"), LineItem[].class),
-                        row.getLong("subtotal"),
-                        row.getLong("discount"),
-                        row.getLong("delivery_cost")),
+                RecordMapper.read(row, Bill.class),
                 row.getLong("kept_for_box"),
-                new PaidOrder.Destination(
-                        row.getString("country"),
-                        row.getBigDecimal("vat_percent"),
-                        row.getString("vat_zone") != null,
-                        row.getBoolean("is_export")),
+                RecordMapper.read(row, PaidOrder.Destination.class),
                 instantOrNull(row, "captured_at"),
                 row.getLong("paid"),
                 row.getString("reference"),
@@ -271,19 +257,7 @@ public class MoneyMovements {
 
     /// Returns what staff have recorded for offline payments on these days, the oldest first.
     List<RecordedMoney> recordedByStaff(DateRange days) {
-        return select(RECORDED, days).query((row, _) -> recorded(row)).list();
-    }
-
-    private static RecordedMoney recorded(ResultSet row) throws SQLException {
-        var means = row.getString("means");
-        return new RecordedMoney(
-                instant(row, "at"),
-                RecordedMoney.Kind.valueOf(row.getString("kind")),
-                new OrderId(row.getObject("order_id", UUID.class)),
-                means == null ? null : MoneyEntry.Means.valueOf(means),
-                row.getLong("amount"),
-                row.getString("recorded_by"),
-                row.getString("note"));
+        return select(RECORDED, days).query(RecordMapper.of(RecordedMoney.class)).list();
     }
 
     public Sales sales(DateRange days) {
@@ -292,13 +266,12 @@ public class MoneyMovements {
                         select count(*) filter (where kind = 'PAYMENT')
                                - count(*) filter (where kind = 'CORRECTION') as orders,
                         coalesce(sum(movement.amount) filter (where kind in ('PAYMENT', 'CORRECTION')), 0) as paid,
-                        coalesce(-sum(movement.amount) filter (where kind not in ('PAYMENT', 'CORRECTION')), 0) as back
+                        coalesce(-sum(movement.amount) filter (where kind not in ('PAYMENT', 'CORRECTION')), 0) as returned
                         %s where %s and movement.amount <> 0
                         """
                                 .formatted(MOVEMENTS, IN_DAYS),
                         days)
-                .query((row, _) ->
-                        new Sales(row.getLong("orders"), row.getLong("paid"), row.getLong("back")))
+                .query(RecordMapper.of(Sales.class))
                 .single();
     }
 

@@ -2,19 +2,13 @@ package com.winemall.order.orders.adjustment;
 
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTable.column;
-import static com.winemall.starter.database.jdbc.SqlTimes.instant;
-import static com.winemall.starter.database.jdbc.SqlTimes.instantOrNull;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.OrderTable;
 import com.winemall.order.orders.core.billing.Adjustment;
-import com.winemall.order.orders.core.billing.AdjustmentId;
-import com.winemall.order.orders.core.pricing.Bill;
-import com.winemall.order.orders.core.pricing.LineItem;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.database.jdbc.SqlTable;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -64,10 +58,13 @@ class Adjustments implements OrderTable<Adjustment> {
     @Override
     public List<Adjustment> of(Set<OrderId> orders) {
         return jdbc.sql(
-                        "select %s from order_reduction where order_id = any(:ids::uuid[]) order by id"
+                        """
+                        select %s, bill_before as before, bill_after as after
+                        from order_reduction where order_id = any(:ids::uuid[]) order by id
+                        """
                                 .formatted(TABLE.names()))
                 .param("ids", texts(orders, OrderId::value))
-                .query(Adjustments::adjustment)
+                .query(RecordMapper.of(Adjustment.class))
                 .list();
     }
 
@@ -84,23 +81,5 @@ class Adjustments implements OrderTable<Adjustment> {
                 .param("max", max)
                 .query((row, _) -> new OrderId(row.getObject("order_id", UUID.class)))
                 .set();
-    }
-
-    private static Adjustment adjustment(ResultSet row, int number) throws SQLException {
-        return new Adjustment(
-                new AdjustmentId(row.getObject("id", UUID.class)),
-                new OrderId(row.getObject("order_id", UUID.class)),
-                row.getLong("order_version"),
-                List.of(JSON.readValue(row.getString("removed"), LineItem[].class)),
-                JSON.readValue(row.getString("bill_before"), Bill.class),
-                JSON.readValue(row.getString("bill_after"), Bill.class),
-                row.getLong("amount"),
-                row.getLong("retained"),
-                row.getLong("repriced"),
-                row.getString("reason"),
-                row.getString("message"),
-                instant(row, "requested_at"),
-                instantOrNull(row, "stock_settled_at"),
-                instantOrNull(row, "due_at"));
     }
 }

@@ -1,6 +1,7 @@
 package com.winemall.order.orders.changes;
 
 import com.winemall.contracts.OrderId;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -48,8 +49,7 @@ public class ChangeNumbers {
                         .single();
         return jdbc.sql(
                         """
-                        select change_number, order_id
-                        %s
+                        select change_number as number, order_id %s
                         where change_number > :after and change_number <= :settled
                         order by change_number
                         limit :max
@@ -58,10 +58,7 @@ public class ChangeNumbers {
                 .param("after", number)
                 .param("settled", settled)
                 .param("max", max)
-                .query((row, _) ->
-                        new Change(
-                                row.getLong("change_number"),
-                                new OrderId(row.getObject("order_id", UUID.class))))
+                .query(RecordMapper.of(Change.class))
                 .list();
     }
 

@@ -1,13 +1,12 @@
 package com.winemall.order.orders.changes;
 
-import static com.winemall.starter.database.jdbc.SqlTimes.instant;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.OrderBatchListener;
 import com.winemall.order.orders.changes.StaffAction.Subject;
-import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.rules.OrderBatch;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.database.jdbc.SqlArrays;
 import com.winemall.starter.web.Caller;
 import java.time.Clock;
@@ -75,19 +74,14 @@ class StaffActions implements OrderBatchListener {
     List<StaffAction> newestFirst(OrderId order) {
         return jdbc.sql(
                         """
-                        select at, staff_name, subject, status from staff_action
+                        select at, staff_name as by, subject, status from staff_action
                         where order_id = :order
                         order by number desc
                         limit :max
                         """)
                 .param("order", order.value())
                 .param("max", LISTED_MAX)
-                .query((row, _) ->
-                        new StaffAction(
-                                instant(row, "at"),
-                                row.getString("staff_name"),
-                                Subject.valueOf(row.getString("subject")),
-                                OrderStatus.of(row.getString("status"))))
+                .query(RecordMapper.of(StaffAction.class))
                 .list();
     }
 }

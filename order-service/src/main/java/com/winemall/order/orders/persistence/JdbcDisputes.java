@@ -2,14 +2,12 @@ package com.winemall.order.orders.persistence;
 
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTable.column;
-import static com.winemall.starter.database.jdbc.SqlTimes.instant;
-import static com.winemall.starter.database.jdbc.SqlTimes.instantOrNull;
 
 import com.winemall.contracts.OrderId;
 import com.winemall.order.orders.Disputes;
 import com.winemall.order.orders.core.provider.PaymentProvider.Dispute;
-import com.winemall.order.orders.core.provider.PaymentProvider.DisputeStatus;
 import com.winemall.order.orders.core.refunds.OrderDispute;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.database.jdbc.SqlTable;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -104,13 +102,7 @@ offset :offset limit :size
     private static OrderDispute row(ResultSet row, int number) throws SQLException {
         return new OrderDispute(
                 new OrderId(row.getObject("order_id", UUID.class)),
-                new Dispute(
-                        row.getString("id"),
-                        DisputeStatus.valueOf(row.getString("status")),
-                        row.getLong("amount"),
-                        row.getString("reason"),
-                        instantOrNull(row, "respond_by"),
-                        instant(row, "opened_at")),
+                RecordMapper.read(row, Dispute.class),
                 row.getString("decided_by"));
     }
 }

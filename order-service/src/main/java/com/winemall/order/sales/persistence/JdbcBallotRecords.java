@@ -1,18 +1,15 @@
 package com.winemall.order.sales.persistence;
 
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
-import static com.winemall.starter.database.jdbc.SqlTimes.instant;
 import static com.winemall.starter.database.jdbc.SqlTimes.instantOrNull;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
-import com.winemall.contracts.CancelReason;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.SaleId;
 import com.winemall.firstcome.pool.Lottery;
 import com.winemall.firstcome.postgres.Lotteries;
 import com.winemall.order.orders.Buyers;
-import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.sales.Ballots;
 import com.winemall.order.sales.core.ballot.Ballot;
 import com.winemall.order.sales.core.ballot.BallotEntry;
@@ -22,6 +19,7 @@ import com.winemall.order.sales.core.ballot.BallotRecords;
 import com.winemall.order.sales.core.ballot.LotOutcome;
 import com.winemall.order.sales.core.ballot.OutcomeFile;
 import com.winemall.order.sales.core.ballot.WonOrder;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -294,7 +292,7 @@ record JdbcBallotRecords(SaleId offer, JdbcClient jdbc, Lotteries lotteries, Buy
         return sql("""
         select lot.sale_id, score, customer_id, units, accepts_fewer, place, won, granted, passed, order_id,
                outcome, status, reason, placed_at, updated_at, quantity, written_off, shops_fault,
-               given_up, %s as units_kept
+               given_up, coalesce(%s, 0) as units_kept
         from ballot_lot lot
         left join lateral (select status, reason, placed_at, updated_at, quantity, written_off,
                                   shops_fault, given_up
@@ -370,21 +368,7 @@ record JdbcBallotRecords(SaleId offer, JdbcClient jdbc, Lotteries lotteries, Buy
                 outcome == null
                         ? LotOutcome.asDrawn(lot)
                         : JSON.readValue(outcome, LotOutcome.class),
-                row.getString("status") == null ? null : wonOrder(row));
-    }
-
-    private static WonOrder wonOrder(ResultSet row) throws SQLException {
-        var reason = row.getString("reason");
-        return new WonOrder(
-                OrderStatus.of(row.getString("status")),
-                reason == null ? null : CancelReason.valueOf(reason),
-                instant(row, "placed_at"),
-                instant(row, "updated_at"),
-                row.getInt("quantity"),
-                row.getInt("written_off"),
-                row.getInt("shops_fault"),
-                row.getInt("given_up"),
-                row.getInt("units_kept"));
+                row.getString("status") == null ? null : RecordMapper.read(row, WonOrder.class));
     }
 
     static BallotLot lot(ResultSet row, int number) throws SQLException {

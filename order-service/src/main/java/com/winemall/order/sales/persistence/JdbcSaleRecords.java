@@ -8,10 +8,10 @@ import com.winemall.order.sales.core.ballot.BallotRecords;
 import com.winemall.order.sales.core.rules.SaleRecords;
 import com.winemall.order.sales.core.sale.SaleStatus;
 import com.winemall.order.sales.core.shares.AllocationBalances;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
@@ -152,13 +152,7 @@ record JdbcSaleRecords(
                         """
                                 .formatted(ORDERS))
                 .param("id", items.stream().map(SaleId::value).toList())
-                .query((row, _) ->
-                        new OrderCounts(
-                                row.getInt("open"),
-                                row.getInt("cancelled"),
-                                Stream.of((UUID[]) row.getArray("sent").getArray())
-                                        .map(OrderId::new)
-                                        .toList()))
+                .query(RecordMapper.of(OrderCounts.class))
                 .single();
     }
 

@@ -6,6 +6,7 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.SaleId;
 import com.winemall.order.sales.StaffDecisions;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.Set;
@@ -76,10 +77,7 @@ class JdbcStaffDecisions implements StaffDecisions {
                         limit 1
                         """)
                 .param(id.value())
-                .query((row, _) ->
-                        new OpenOrder(
-                                new SaleId(row.getObject("offer_id", UUID.class)),
-                                new CustomerId(row.getObject("customer_id", UUID.class))))
+                .query(RecordMapper.of(OpenOrder.class))
                 .optional();
     }
 }

@@ -1,11 +1,9 @@
 package com.winemall.order.sales.persistence;
 
-import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.SaleId;
 import com.winemall.order.sales.Stories;
 import com.winemall.starter.clients.api.SaleStory;
-import java.sql.ResultSet;
-import java.sql.SQLException;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import java.util.Optional;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
@@ -24,9 +22,9 @@ class JdbcStories implements Stories {
 
     @Override
     public Optional<SaleStory> find(SaleId offer) {
-        return jdbc.sql("select words, picture from sale_story where offer_id = :id")
+        return jdbc.sql("select words as text, picture from sale_story where offer_id = :id")
                 .param("id", offer.value())
-                .query(JdbcStories::story)
+                .query(RecordMapper.of(SaleStory.class))
                 .optional()
                 .filter(it -> !it.equals(SaleStory.NONE));
     }
@@ -44,12 +42,5 @@ class JdbcStories implements Stories {
                 .param("words", story.text() == null ? null : JSON.writeValueAsString(story.text()))
                 .param("picture", story.picture())
                 .update();
-    }
-
-    private static SaleStory story(ResultSet row, int number) throws SQLException {
-        var words = row.getString("words");
-        return new SaleStory(
-                words == null ? null : JSON.readValue(words, LocalizedText.class),
-                row.getString("picture"));
     }
 }

@@ -5,6 +5,7 @@ import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.SaleId;
 import com.winemall.order.orders.Orders;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -87,16 +88,13 @@ class RelatedEntries {
         return jdbc
                 .sql(
                         """
-                        select distinct customer_id, card
+                        select distinct customer_id as owner, card as hash
                         from order_review
                         join unnest(:customers::uuid[]) as entrant (customer_id) using (customer_id)
                         where card is not null
                         """)
                 .param("customers", texts(customers, CustomerId::value))
-                .query((row, _) ->
-                        new Card(
-                                new CustomerId(row.getObject("customer_id", UUID.class)),
-                                row.getString("card")))
+                .query(RecordMapper.of(Card.class))
                 .list()
                 .stream()
                 .collect(Collectors.groupingBy(Card::owner));

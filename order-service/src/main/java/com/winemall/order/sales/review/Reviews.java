@@ -13,6 +13,7 @@ import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.rules.OrderBatch;
 import com.winemall.order.sales.SaleCache;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.jobs.RetentionPolicy;
 import com.winemall.starter.jobs.RetentionPolicyProvider;
 import java.time.Clock;
@@ -160,16 +161,12 @@ class Reviews implements OrderBatchListener, PayerListener, RetentionPolicyProvi
                                                    order by due_at
                                                    limit :max
                                                    for update skip locked))
-                        returning order_id, card_is_known, revision
+                        returning order_id, card_is_known as is_card_known, revision
                         """)
                 .param("now", utc(now))
                 .param("until", utc(until))
                 .param("max", max)
-                .query((row, _) ->
-                        new Due(
-                                new OrderId(row.getObject("order_id", UUID.class)),
-                                row.getBoolean("card_is_known"),
-                                row.getLong("revision")))
+                .query(RecordMapper.of(Due.class))
                 .list();
     }
 

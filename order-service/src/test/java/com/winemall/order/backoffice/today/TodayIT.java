@@ -35,11 +35,13 @@ class TodayIT {
             JdbcClient jdbc,
             Supplier<PaymentMode> mode,
             MoneyMovements money,
+            WorkloadRepository workload,
             CurrentSettings settings,
             PlatformTransactionManager transactions) {
         this.jdbc = jdbc;
         this.mode = mode;
-        controller = new TodayController(money, jdbc, settings, Clock.fixed(NOW, ZoneOffset.UTC));
+        controller =
+                new TodayController(money, workload, settings, Clock.fixed(NOW, ZoneOffset.UTC));
         transaction = new TransactionTemplate(transactions);
         transaction.setIsolationLevel(TransactionDefinition.ISOLATION_REPEATABLE_READ);
     }
@@ -77,7 +79,7 @@ class TodayIT {
 
             assertThat(controller.today().inShop())
                     .isEqualTo(
-                            new TodayController.PaidOrders(
+                            new WorkloadRepository.PaidOrders(
                                     before.toPack() + 2,
                                     Instant.parse("2001-02-04T00:00:00Z"),
                                     before.packed() + 1,

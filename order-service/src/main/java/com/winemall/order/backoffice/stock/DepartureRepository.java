@@ -1,0 +1,62 @@
+package com.winemall.order.backoffice.stock;
+
+import static com.winemall.starter.database.jdbc.SqlArrays.texts;
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
+
+import com.winemall.contracts.OrderId;
+import com.winemall.starter.clients.api.DepartureLookupApi.Departure;
+import com.winemall.starter.clients.api.DepartureLookupApi.DepartureLookup;
+import com.winemall.starter.database.jdbc.RecordMapper;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+
+/// Finds the orders and sales whose units have recently left the stock.
+@Repository
+class DepartureRepository {
+
+    /// A message that has not arrived after this time is a matter for the audit.
+    private static final Duration UNDER_WAY_MAX = Duration.ofDays(1);
+
+    private final JdbcClient jdbc;
+
+    DepartureRepository(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    /// Returns the orders that were handed over, taken back or reduced.
+    Set<OrderId> changedOrders(DepartureLookup wanted) {
+        return jdbc.sql(
+                        """
+                        select id
+                        from customer_order o
+                        where updated_at > :since
+                          and (status in ('SHIPPING', 'DELIVERED', 'COLLECTED')
+                               or withdrawn_numbers is not null
+                               or exists (select from order_reduction where order_id = o.id))
+                          and exists (select from jsonb_array_elements(lines) line
+                                      where line ->> 'productId' = any(:wines::text[]))
+                        """)
+                .param("since", utc(wanted.at().minus(UNDER_WAY_MAX)))
+                .param("wines", texts(wanted.productIds(), UUID::toString))
+                .query((row, _) -> new OrderId(row.getObject("id", UUID.class)))
+                .set();
+    }
+
+    List<Departure> writeOffsOfSales(DepartureLookup wanted) {
+        return jdbc.sql(
+                        """
+                        select id, product_id, written_off as units, false as handed_over
+                        from sale
+                        where written_off_at between :since and :at and product_id = any(:wines::uuid[])
+                        """)
+                .param("since", utc(wanted.at().minus(UNDER_WAY_MAX)))
+                .param("at", utc(wanted.at()))
+                .param("wines", texts(wanted.productIds(), UUID::toString))
+                .query(RecordMapper.of(Departure.class))
+                .list();
+    }
+}

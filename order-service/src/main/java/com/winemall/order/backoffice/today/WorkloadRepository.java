@@ -1,0 +1,50 @@
+package com.winemall.order.backoffice.today;
+
+import com.winemall.starter.database.jdbc.RecordMapper;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+
+/// Counts the paid orders awaiting fulfilment.
+@Repository
+class WorkloadRepository {
+
+    private final JdbcClient jdbc;
+
+    WorkloadRepository(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    PaidOrders inShop() {
+        return jdbc.sql(
+                        """
+                        select count(*) filter (where is_to_pack) as to_pack,
+                               min(captured_at) filter (where is_to_pack) as oldest_paid_at,
+                               count(*) filter (where not is_held and in_shop.status = 'PREPARING'
+                                                  and not is_to_pack) as packed,
+                               count(*) filter (where not is_held and in_shop.status = 'READY')
+                                   as ready,
+                               count(*) filter (where is_held) as on_hold
+                        from (select id as order_id, status,
+                                     hold is not null or in_doubt or is_short or money_balance < 0 as is_held,
+                                     hold is null and not in_doubt and not is_short and status = 'PREPARING'
+                                         and money_balance >= 0 and packed_at is null as is_to_pack
+                              from customer_order
+                              where status in ('PREPARING', 'READY')) as in_shop
+                        left join payment using (order_id)
+                        """)
+                .query(RecordMapper.of(PaidOrders.class))
+                .single();
+    }
+
+    /// Counts of paid orders awaiting fulfilment. Each order counts once.
+    ///
+    /// @param toPack the number of orders to pack
+    /// @param oldestPaidAt the earliest payment time among the orders to pack
+    /// @param packed the number of packed orders
+    /// @param ready the number of orders ready for pick-up
+    /// @param onHold the number of orders on hold
+    record PaidOrders(
+            long toPack, @Nullable Instant oldestPaidAt, long packed, long ready, long onHold) {}
+}
