@@ -10,12 +10,12 @@ import com.winemall.contracts.CampaignId;
 import com.winemall.contracts.CustomerId;
 import com.winemall.coupon.code.NormalizedCode;
 import com.winemall.starter.database.commit.AfterCommit;
-import java.sql.ResultSet;
-import java.sql.SQLException;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -92,11 +92,40 @@ class Coupons {
                 .optional();
     }
 
+    /// Returns the customer's 20 newest coupons and waitlist entries.
+    List<CustomerClaim> newestClaims(CustomerId customerId) {
+        return jdbc.sql(
+                        """
+                        select campaign.id as campaign_id, name,
+                               least(valid_until, revoked_at) as valid_until,
+                               case when state = 'WAITING' then (
+                                   select count(*)::integer
+                                   from place ahead
+                                   where ahead.pool_id = place.pool_id and ahead.state = 'WAITING'
+                                     and ahead.ticket <= place.ticket)
+                               end as position,
+                               (select order_id
+                                from coupon
+                                join redemption on redemption.coupon_code = coupon.code
+                                where coupon.campaign_id = campaign.id and customer_id = :customer
+                                  and coupon.state = 'ASSIGNED' and redemption.state = 'REDEEMED'
+                               ) as order_id
+                        from campaign
+                        join place on place.pool_id = campaign.id
+                        where person = :customer and state in ('WAITING', 'ADMITTED')
+                        order by arrived_at desc
+                        limit 20
+                        """)
+                .param("customer", customerId.value())
+                .query(RecordMapper.of(CustomerClaim.class))
+                .list();
+    }
+
     /// Locks a customer's coupon until the transaction ends.
     Optional<Coupon> lock(NormalizedCode code, CustomerId owner) {
         return jdbc.sql(
                         """
-                        select code, campaign_id, customer_id, claim_id
+                        select code, campaign_id, customer_id as owner, claim_id
                         from coupon
                         where code_hash = sha256(:code::bytea) and customer_id = :owner
                           and state = 'ASSIGNED'
@@ -104,7 +133,7 @@ class Coupons {
                         """)
                 .param("code", code.symbols())
                 .param("owner", owner.value())
-                .query(Coupons::coupon)
+                .query(RecordMapper.of(Coupon.class))
                 .optional();
     }
 
@@ -133,14 +162,6 @@ class Coupons {
                 .param("now", utc(now))
                 .param("code", coupon.code().symbols())
                 .update();
-    }
-
-    private static Coupon coupon(ResultSet row, int number) throws SQLException {
-        return new Coupon(
-                new NormalizedCode(row.getString("code")),
-                new CampaignId(row.getObject("campaign_id", UUID.class)),
-                new CustomerId(row.getObject("customer_id", UUID.class)),
-                row.getObject("claim_id", UUID.class));
     }
 
     /// The name and the end of a campaign.

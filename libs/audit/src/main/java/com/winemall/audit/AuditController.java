@@ -7,17 +7,12 @@ import com.winemall.starter.database.jdbc.SqlArrays;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.ProblemException;
 import jakarta.annotation.security.RolesAllowed;
-import java.sql.Array;
-import java.sql.ResultSet;
-import java.sql.SQLException;
-import java.sql.Timestamp;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -25,8 +20,6 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.jdbc.core.SimplePropertyRowMapper;
-import org.springframework.jdbc.support.JdbcUtils;
 import org.springframework.web.bind.annotation.RestController;
 
 @RestController
@@ -69,7 +62,9 @@ class AuditController implements AuditApi {
         }
         var scope = scope(since == null, ids);
         return Stream.of(
-                        invariants.orderedStream().map(invariant -> check(invariant, scope)),
+                        invariants
+                                .orderedStream()
+                                .map(invariant -> queries.check(invariant, scope)),
                         computedInvariants
                                 .orderedStream()
                                 .map(invariant -> invariant.check(since == null ? null : ids)),
@@ -81,20 +76,9 @@ class AuditController implements AuditApi {
     @RolesAllowed({"ADMIN", "AUDITOR"})
     @Override
     public Set<UUID> changes(Instant since) {
-        return changes.stream().flatMap(each -> changed(each, since).stream()).collect(toSet());
-    }
-
-    private Set<UUID> changed(AuditChanges changes, Instant since) {
-        var sql =
-                "select distinct id from ("
-                        + changes.query()
-                        + ") changed (id) where id is not null";
-        return queries.run(jdbc ->
-                jdbc.sql(sql)
-                        .param("since", since.atOffset(ZoneOffset.UTC))
-                        .param("now", now())
-                        .query(UUID.class)
-                        .set());
+        return changes.stream()
+                .flatMap(each -> queries.changed(each, since, now()).stream())
+                .collect(toSet());
     }
 
     @RolesAllowed({"ADMIN", "AUDITOR"})
@@ -106,8 +90,7 @@ class AuditController implements AuditApi {
         parameters.put("limit", limit);
         var found = facts.get(name);
         if (found != null) {
-            return queries.run(jdbc ->
-                    jdbc.sql(found.query()).params(parameters).query(AuditController::fact).list());
+            return queries.facts(found, parameters);
         }
         return computed.stream()
                 .filter(it -> it.name().equals(name))
@@ -129,43 +112,4 @@ class AuditController implements AuditApi {
     private OffsetDateTime now() {
         return clock.instant().atOffset(ZoneOffset.UTC);
     }
-
-    private Check check(Invariant invariant, Map<String, Object> scope) {
-        var sql =
-                "select subject, detail, count(*) over () as total from ("
-                        + invariant.violations()
-                        + ") found (subject, detail) limit :shown";
-        var offenders =
-                queries.run(jdbc ->
-                        jdbc.sql(sql)
-                                .params(scope)
-                                .param("grace", invariant.rule().grace().toString())
-                                .param("shown", Check.OFFENDERS_NAMED_MAX)
-                                .query(new SimplePropertyRowMapper<>(Offender.class))
-                                .list());
-        return Check.of(
-                invariant.rule(),
-                offenders.stream().map(it -> new Violation(it.subject(), it.detail())).toList(),
-                offenders.isEmpty() ? 0 : offenders.getFirst().total());
-    }
-
-    private static Map<String, @Nullable Object> fact(ResultSet row, int number)
-            throws SQLException {
-        var columns = row.getMetaData();
-        Map<String, @Nullable Object> fact = new LinkedHashMap<>();
-        for (int i = 1; i <= columns.getColumnCount(); i++) {
-            var name = JdbcUtils.convertUnderscoreNameToPropertyName(columns.getColumnLabel(i));
-            fact.put(
-                    name,
-                    switch (row.getObject(i)) {
-                        case Timestamp time -> time.toInstant();
-                        case Array values -> values.getArray();
-                        case null -> null;
-                        case Object other -> other;
-                    });
-        }
-        return fact;
-    }
-
-    private record Offender(UUID subject, String detail, long total) {}
 }

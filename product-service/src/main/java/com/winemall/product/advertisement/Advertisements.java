@@ -14,10 +14,9 @@ import com.winemall.product.stock.ProductEvents;
 import com.winemall.product.stock.StockBatch;
 import com.winemall.product.stock.StockWatcher;
 import com.winemall.product.stock.Stocks;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.jobs.PollingJob;
 import com.winemall.starter.messaging.outbox.Outbox;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -165,7 +164,7 @@ class Advertisements implements StockWatcher, PollingJob {
                         """)
                 .param("products", texts(soldOut, id -> id))
                 .param("now", utc(now))
-                .query(Advertised::read)
+                .query(RecordMapper.of(Advertised.class))
                 .list();
     }
 
@@ -217,17 +216,14 @@ class Advertisements implements StockWatcher, PollingJob {
                         """)
                 .param("product", productId.value())
                 .param("since", utc(since))
-                .query(Advertised::read)
+                .query(RecordMapper.of(Advertised.class))
                 .optional();
     }
 
     record Advertised(ProductId productId, LocalizedText title, @Nullable String adManagerEmail) {
 
-        static Advertised read(ResultSet row, int number) throws SQLException {
-            return new Advertised(
-                    new ProductId(row.getObject("product_id", UUID.class)),
-                    TitleColumns.ofJson(row.getString("title")),
-                    row.getString("ad_manager_email"));
+        Advertised {
+            title = TitleColumns.withKorean(title);
         }
     }
 

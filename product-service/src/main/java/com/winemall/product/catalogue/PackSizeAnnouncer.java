@@ -1,11 +1,10 @@
 package com.winemall.product.catalogue;
 
-import com.winemall.contracts.ProductId;
 import com.winemall.contracts.product.ProductEvent.PackSizeChanged;
 import com.winemall.product.stock.ProductEvents;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.jobs.PollingJob;
 import com.winemall.starter.messaging.outbox.Outbox;
-import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -43,14 +42,10 @@ class PackSizeAnnouncer implements PollingJob {
                                 set announced_pack_size = pack_size, pack_size_version = pack_size_version + 1
                                 where id = any(array(select id from product where pack_size <> announced_pack_size
                                                      limit :max for no key update skip locked))
-                                returning id, pack_size_version, pack_size
+                                returning id as product_id, pack_size_version as version, pack_size
                                 """)
                         .param("max", max)
-                        .query((row, _) ->
-                                new PackSizeChanged(
-                                        new ProductId(row.getObject("id", UUID.class)),
-                                        row.getLong("pack_size_version"),
-                                        row.getInt("pack_size")))
+                        .query(RecordMapper.of(PackSizeChanged.class))
                         .list();
         outbox.add(events.stream().map(ProductEvents::outgoing).toList());
         return events.size();

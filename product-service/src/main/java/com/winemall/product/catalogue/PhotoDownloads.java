@@ -7,11 +7,10 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 import com.winemall.contracts.ProductId;
 import com.winemall.product.catalogue.ImportedPhotos.FailedPhoto;
 import com.winemall.product.catalogue.PhotoClient.Failed;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.jobs.RetentionPolicy;
 import com.winemall.starter.jobs.RetentionPolicyProvider;
 import com.winemall.starter.web.pictures.Photo;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -172,20 +171,15 @@ public class PhotoDownloads implements RetentionPolicyProvider {
     private List<FailedPhoto> failuresOf(UUID importId) {
         return jdbc.sql(
                         """
-                        select d.product_id, p.title ->> 'en' as title, d.address, d.failure, d.http_status
+                        select d.product_id, p.title ->> 'en' as title, d.address, d.failure as reason,
+                               d.http_status
                         from photo_download d join product p on p.id = d.product_id
                         where d.import_id = :id and d.state = 'FAILED'
                         order by d.id limit :max
                         """)
                 .param("id", importId)
                 .param("max", FAILURES_MAX)
-                .query((row, _) ->
-                        new FailedPhoto(
-                                productId(row),
-                                row.getString("title"),
-                                row.getString("address"),
-                                PhotoFailure.valueOf(row.getString("failure")),
-                                row.getObject("http_status", Integer.class)))
+                .query(RecordMapper.of(FailedPhoto.class))
                 .list();
     }
 
@@ -221,18 +215,13 @@ public class PhotoDownloads implements RetentionPolicyProvider {
                                                     and earlier.state = 'WAITING' and earlier.id < d.id)
                                 order by id limit greatest(:perHost - calls, 0) for update skip locked) as due
                             order by calls, due.id limit :max))
-                        returning id, product_id, address, attempts
+                        returning id, product_id, address, attempts as attempt
                         """)
                 .param("now", utc(now))
                 .param("until", utc(until))
                 .param("perHost", CALLS_PER_HOST_MAX)
                 .param("max", max)
-                .query((row, _) ->
-                        new Leased(
-                                row.getLong("id"),
-                                productId(row),
-                                row.getString("address"),
-                                row.getInt("attempts")))
+                .query(RecordMapper.of(Leased.class))
                 .list();
     }
 
@@ -300,10 +289,6 @@ public class PhotoDownloads implements RetentionPolicyProvider {
 
     private JdbcClient.StatementSpec statement(String sql, Leased download) {
         return jdbc.sql(sql).param("id", download.id()).param("attempt", download.attempt());
-    }
-
-    private static ProductId productId(ResultSet row) throws SQLException {
-        return new ProductId(row.getObject("product_id", UUID.class));
     }
 
     /// @param attempt the attempt number, starting at 1

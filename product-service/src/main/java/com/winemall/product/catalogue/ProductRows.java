@@ -3,6 +3,9 @@ package com.winemall.product.catalogue;
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.ProductId;
+import com.winemall.starter.clients.api.BottleSizeLookupApi.BottleSize;
+import com.winemall.starter.clients.api.SkuApi.WineSku;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import java.lang.reflect.RecordComponent;
 import java.math.BigDecimal;
 import java.sql.ResultSet;
@@ -57,6 +60,21 @@ public class ProductRows {
                                         + "where :after::uuid is null or id > :after::uuid order by id limit :max")
                         .param("after", after == null ? null : after.toString())
                         .param("max", max));
+    }
+
+    List<BottleSize> bottleSizes(List<UUID> ids) {
+        return jdbc.sql("select id, bottle_ml from product where id = any(:ids::uuid[])")
+                .param("ids", texts(ids, id -> id))
+                .query(RecordMapper.of(BottleSize.class))
+                .list();
+    }
+
+    List<WineSku> skus(List<UUID> ids) {
+        return jdbc.sql(
+                        "select id, sku from product where id = any(:ids::uuid[]) and sku is not null")
+                .param("ids", texts(ids, id -> id))
+                .query(RecordMapper.of(WineSku.class))
+                .list();
     }
 
     /// Returns those of the SKUs that a product has.

@@ -12,6 +12,7 @@ import com.winemall.product.imports.plan.PlannedRow.Outcome;
 import com.winemall.product.imports.sheet.ProductSheet;
 import com.winemall.product.imports.sheet.RemarkedRow;
 import com.winemall.starter.IdGenerator;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.jobs.PollingJob;
 import java.time.Clock;
 import java.time.Duration;
@@ -26,7 +27,6 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.jdbc.core.SimplePropertyRowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 import org.springframework.transaction.annotation.Propagation;
@@ -148,7 +148,7 @@ class ImportJobs implements PollingJob {
                         .param("remarks", json.writeValueAsString(PlannedRow.remarked(planned)))
                         .param("now", now)
                         .param("endedAt", steps.isEmpty() ? now : null)
-                        .query(ImportJob.class)
+                        .query(RecordMapper.of(ImportJob.class))
                         .single();
         incomplete.replace(job.id(), planned, addresses);
         int number = 0;
@@ -176,14 +176,14 @@ class ImportJobs implements PollingJob {
     /// Returns the imports that are kept, the newest first.
     List<ImportJob> all() {
         return jdbc.sql("select " + COLUMNS + " from product_import order by started_at desc")
-                .query(new SimplePropertyRowMapper<>(ImportJob.class))
+                .query(RecordMapper.of(ImportJob.class))
                 .list();
     }
 
     Optional<ImportJob> find(UUID id) {
         return jdbc.sql("select " + COLUMNS + " from product_import where id = :id")
                 .param("id", id)
-                .query(ImportJob.class)
+                .query(RecordMapper.of(ImportJob.class))
                 .optional();
     }
 

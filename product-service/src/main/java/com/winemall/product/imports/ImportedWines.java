@@ -9,6 +9,7 @@ import com.winemall.product.catalogue.NewProduct;
 import com.winemall.product.catalogue.ProductRows;
 import com.winemall.product.catalogue.ProductUsage;
 import com.winemall.product.imports.KeptWine.Reason;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Collection;
@@ -20,7 +21,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
-import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Keeps what each import has done to each wine, so that it can be published or undone.
@@ -28,7 +28,6 @@ import tools.jackson.databind.json.JsonMapper;
 class ImportedWines {
 
     private static final JsonMapper JSON = JsonMapper.shared();
-    private static final TypeReference<Map<String, String>> CELLS = new TypeReference<>() {};
 
     private final ProductUsage usage;
     private final JdbcClient jdbc;
@@ -103,20 +102,14 @@ class ImportedWines {
     List<ImportedWine> nextToUndo(UUID importId) {
         return jdbc.sql(
                         """
-                        select product_id, coalesce(former_cells, 'null') as former,
-                               coalesce(stored_cells, 'null') as cells, fingerprint
+                        select product_id as id, former_cells, stored_cells, fingerprint
                         from product_import_wine
                         where import_id = :importId and kept_because is null
                         order by product_id limit :max
                         """)
                 .param("importId", importId)
                 .param("max", ImportWriter.BATCH)
-                .query((row, _) ->
-                        new ImportedWine(
-                                productId(row),
-                                JSON.readValue(row.getString("former"), CELLS),
-                                JSON.readValue(row.getString("cells"), CELLS),
-                                row.getString("fingerprint")))
+                .query(RecordMapper.of(ImportedWine.class))
                 .list();
     }
 
@@ -203,19 +196,14 @@ class ImportedWines {
     List<KeptWine> kept(UUID importId) {
         return jdbc.sql(
                         """
-                        select product_id, title ->> 'en' as title, kept_because,
+                        select id, title ->> 'en' as title, kept_because as reason,
                                array(select jsonb_object_keys(former_cells) order by 1) as fields
                         from product_import_wine join product on id = product_id
                         where import_id = :importId and kept_because is not null
                         order by sort_name, id
                         """)
                 .param("importId", importId)
-                .query((row, _) ->
-                        new KeptWine(
-                                productId(row),
-                                row.getString("title"),
-                                Reason.valueOf(row.getString("kept_because")),
-                                List.of((String[]) row.getArray("fields").getArray())))
+                .query(RecordMapper.of(KeptWine.class))
                 .list();
     }
 

@@ -3,11 +3,10 @@ package com.winemall.product.imports;
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 
 import com.winemall.contracts.ProductId;
-import com.winemall.product.imports.plan.ImportStep;
 import com.winemall.product.imports.plan.IncompleteWine;
 import com.winemall.product.imports.plan.PlannedRow;
 import com.winemall.product.imports.plan.PlannedRow.Outcome;
-import com.winemall.product.imports.sheet.ImportRemark;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -105,14 +104,7 @@ class IncompleteWines {
                         "select import_id, step, remarks, photos from product_import_draft "
                                 + clauses)
                 .param(parameter)
-                .query((row, _) ->
-                        new IncompleteWine(
-                                row.getObject("import_id", UUID.class),
-                                json.readValue(row.getString("step"), ImportStep.class),
-                                List.of(
-                                        json.readValue(
-                                                row.getString("remarks"), ImportRemark[].class)),
-                                List.of(json.readValue(row.getString("photos"), String[].class))))
+                .query(RecordMapper.of(IncompleteWine.class))
                 .list();
     }
 }

@@ -8,13 +8,13 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 import com.winemall.contracts.ProductId;
 import com.winemall.product.stock.StockMovement;
 import com.winemall.starter.clients.api.DepartureLookupApi.Departure;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
@@ -47,14 +47,7 @@ class StockReports {
                         .param("ids", texts(numbers, WineNumber::id))
                         .param("skus", texts(numbers, WineNumber::skuKey))
                         .param("barcodes", texts(numbers, WineNumber::barcodeKey))
-                        .query((row, _) ->
-                                new NumberedWines.Candidate(
-                                        new ProductId(row.getObject("id", UUID.class)),
-                                        row.getString("sku"),
-                                        row.getString("barcode"),
-                                        row.getInt("pack_size"),
-                                        row.getBoolean("archived"),
-                                        row.getString("title")))
+                        .query(RecordMapper.of(NumberedWines.Candidate.class))
                         .list());
     }
 

@@ -2,6 +2,7 @@ package com.winemall.product.prices;
 
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ProductId;
+import com.winemall.product.TitleColumns;
 import com.winemall.product.catalogue.WineStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,10 @@ record PriceChangeLine(
         @Nullable Long currentPrice,
         @Nullable WineStatus status,
         boolean inSale) {
+
+    PriceChangeLine {
+        title = TitleColumns.withKorean(title);
+    }
 
     enum Outcome {
         PLANNED,

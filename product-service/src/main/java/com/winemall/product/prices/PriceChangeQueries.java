@@ -1,20 +1,12 @@
 package com.winemall.product.prices;
 
-import static com.winemall.starter.database.jdbc.SqlTimes.instant;
-import static com.winemall.starter.database.jdbc.SqlTimes.instantOrNull;
-
-import com.winemall.contracts.ProductId;
-import com.winemall.product.TitleColumns;
-import com.winemall.product.catalogue.WineStatus;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.util.Optional;
 import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
-import tools.jackson.databind.json.JsonMapper;
 
 /// Reads price changes and their lines for staff.
 @Repository
@@ -23,7 +15,8 @@ class PriceChangeQueries {
     private static final String CHANGES =
             """
             select c.id, c.rule, c.created_at, c.created_by, c.applied_at, c.applied_by,
-                   c.undone_at, c.undone_by, lines.total, lines.changed, lines.undone, lines.kept,
+                   c.undone_at, c.undone_by, lines.changed, lines.undone, lines.kept,
+                   lines.total - lines.changed as left_out,
                    case when c.applied_at is null then 'PREVIEW'
                         when c.undone_at is null then 'APPLIED'
                         else 'UNDONE' end as status
@@ -46,7 +39,7 @@ class PriceChangeQueries {
     Optional<PriceChange> find(UUID id) {
         return jdbc.sql(CHANGES + "where c.id = :id")
                 .param("id", id)
-                .query((row, _) -> change(row))
+                .query(RecordMapper.of(PriceChange.class))
                 .optional();
     }
 
@@ -61,7 +54,7 @@ class PriceChangeQueries {
                                         """)
                         .param("offset", paging.offset())
                         .param("size", paging.size())
-                        .query((row, _) -> change(row))
+                        .query(RecordMapper.of(PriceChange.class))
                         .list();
         return PageOf.of(
                 page,
@@ -78,7 +71,8 @@ class PriceChangeQueries {
         var page =
                 jdbc.sql(
                                 """
-                                select l.product_id, l.title, l.old_price, l.new_price, l.outcome, p.price, p.status,
+                                select l.product_id, l.title, l.old_price, l.new_price, l.outcome,
+                                       p.price as current_price, p.status,
                                        exists (select from stock_earmark e where e.product_id = l.product_id and e.wanted > 0)
                                            or exists (select from stock_allotment a
                                                       where a.product_id = l.product_id and a.state = 'OPEN') as in_sale
@@ -94,38 +88,8 @@ class PriceChangeQueries {
                         .param("id", change.id())
                         .param("offset", paging.offset())
                         .param("size", paging.size())
-                        .query((row, _) -> line(row))
+                        .query(RecordMapper.of(PriceChangeLine.class))
                         .list();
         return PageOf.of(page, paging, change.changed() + change.leftOut());
-    }
-
-    private static PriceChange change(ResultSet row) throws SQLException {
-        return new PriceChange(
-                row.getObject("id", UUID.class),
-                PriceChange.Status.valueOf(row.getString("status")),
-                JsonMapper.shared().readValue(row.getString("rule"), PriceRule.class),
-                row.getInt("changed"),
-                row.getInt("total") - row.getInt("changed"),
-                row.getInt("undone"),
-                row.getInt("kept"),
-                instant(row, "created_at"),
-                row.getString("created_by"),
-                instantOrNull(row, "applied_at"),
-                row.getString("applied_by"),
-                instantOrNull(row, "undone_at"),
-                row.getString("undone_by"));
-    }
-
-    private static PriceChangeLine line(ResultSet row) throws SQLException {
-        var status = row.getString("status");
-        return new PriceChangeLine(
-                new ProductId(row.getObject("product_id", UUID.class)),
-                TitleColumns.ofJson(row.getString("title")),
-                row.getLong("old_price"),
-                row.getObject("new_price", Long.class),
-                PriceChangeLine.Outcome.valueOf(row.getString("outcome")),
-                row.getObject("price", Long.class),
-                status == null ? null : WineStatus.valueOf(status),
-                row.getBoolean("in_sale"));
     }
 }

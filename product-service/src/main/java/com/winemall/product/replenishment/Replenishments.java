@@ -13,13 +13,13 @@ import com.winemall.product.replenishment.Replenishment.Status;
 import com.winemall.product.stock.ReceiveStockHandler.Outcome;
 import com.winemall.product.stock.ReorderNeed;
 import com.winemall.starter.IdGenerator;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.springframework.jdbc.core.SimplePropertyRowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
@@ -75,7 +75,7 @@ class Replenishments {
                 .param("leaseEnd", utc(leaseEnd))
                 .param("failedSince", utc(failedSince))
                 .param("now", utc(now))
-                .query(new SimplePropertyRowMapper<>(Replenishment.class))
+                .query(RecordMapper.of(Replenishment.class))
                 .list();
     }
 
@@ -97,7 +97,7 @@ class Replenishments {
                 .param("now", utc(now))
                 .param("until", utc(until))
                 .param("max", max)
-                .query(new SimplePropertyRowMapper<>(Replenishment.class))
+                .query(RecordMapper.of(Replenishment.class))
                 .list();
     }
 
@@ -250,7 +250,7 @@ class Replenishments {
                         .param("after", paging.after())
                         .param("offset", paging.offset())
                         .param("size", paging.size())
-                        .query(new SimplePropertyRowMapper<>(Replenishment.class))
+                        .query(RecordMapper.of(Replenishment.class))
                         .list();
         long total =
                 filtered("select count(*) from replenishment " + FILTER, status, productId)

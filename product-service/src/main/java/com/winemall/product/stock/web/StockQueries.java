@@ -6,6 +6,7 @@ import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
 import com.winemall.product.TitleColumns;
 import com.winemall.product.stock.StockMovement;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.web.PageOf;
 import com.winemall.starter.web.Paging;
 import java.time.Instant;
@@ -13,7 +14,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import org.springframework.jdbc.core.SimplePropertyRowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
@@ -73,7 +73,7 @@ class StockQueries {
                         """)
                 .param("id", id.value())
                 .param("now", utc(now))
-                .query(StockView.class)
+                .query(RecordMapper.of(StockView.class))
                 .optional();
     }
 
@@ -98,7 +98,7 @@ class StockQueries {
                         .param("after", after)
                         .param("offset", paging.offset())
                         .param("size", paging.size())
-                        .query(new SimplePropertyRowMapper<>(MovementView.class))
+                        .query(RecordMapper.of(MovementView.class))
                         .list();
         return PageOf.of(movements, paging, total);
     }
@@ -129,7 +129,7 @@ class StockQueries {
     private List<ShortOrder> paidOrders(StockShortage shortage) {
         return jdbc.sql(
                         """
-                        select order_id, units,
+                        select order_id, units as quantity,
                                least(units, greatest(0, :missing + units - sum(units) over newest)) as missing
                         from (select order_id, quantity - given_back - written_off as units
                               from stock_hold
@@ -141,11 +141,7 @@ class StockQueries {
                         """)
                 .param("id", shortage.productId().value())
                 .param("missing", shortage.missing())
-                .query((row, _) ->
-                        new ShortOrder(
-                                new OrderId(row.getObject("order_id", UUID.class)),
-                                row.getInt("units"),
-                                row.getInt("missing")))
+                .query(RecordMapper.of(ShortOrder.class))
                 .list();
     }
 

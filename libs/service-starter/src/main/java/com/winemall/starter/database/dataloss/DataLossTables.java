@@ -5,8 +5,7 @@ import static com.winemall.starter.database.jdbc.SqlTimes.instantOrNull;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.starter.database.dataloss.Heartbeat.Writer;
-import java.sql.ResultSet;
-import java.sql.SQLException;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -107,22 +106,15 @@ class DataLossTables {
     Optional<DataLoss> open() {
         return jdbc.sql(
                         "select id, lost_after, noticed_at from database_rewind where resolved_at is null")
-                .query((row, _) -> loss(row))
+                .query(RecordMapper.of(DataLoss.class))
                 .optional();
     }
 
     List<DataLoss> newestFirst() {
         return jdbc.sql(
                         "select id, lost_after, noticed_at from database_rewind order by noticed_at desc")
-                .query((row, _) -> loss(row))
+                .query(RecordMapper.of(DataLoss.class))
                 .list();
-    }
-
-    private static DataLoss loss(ResultSet row) throws SQLException {
-        return new DataLoss(
-                row.getObject("id", UUID.class),
-                instant(row, "lost_after"),
-                instant(row, "noticed_at"));
     }
 
     /// A data loss that is resolved already keeps its first resolution.

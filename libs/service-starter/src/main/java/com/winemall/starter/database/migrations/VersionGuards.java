@@ -1,7 +1,7 @@
 package com.winemall.starter.database.migrations;
 
 import com.winemall.settings.InvalidSetting;
-import com.winemall.starter.database.jdbc.SqlTimes;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -47,12 +47,7 @@ final class VersionGuards {
         }
         return jdbc.sql(
                         "select migration, description, query, added_at from version_guard order by added_at")
-                .query((row, _) ->
-                        new Guard(
-                                row.getString("migration"),
-                                row.getString("description"),
-                                row.getString("query"),
-                                SqlTimes.instant(row, "added_at")))
+                .query(RecordMapper.of(Guard.class))
                 .list();
     }
 

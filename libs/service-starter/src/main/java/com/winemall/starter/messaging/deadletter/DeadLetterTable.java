@@ -4,10 +4,10 @@ import static com.winemall.starter.database.jdbc.SqlArrays.bytes;
 import static com.winemall.starter.database.jdbc.SqlArrays.ints;
 import static com.winemall.starter.database.jdbc.SqlArrays.longs;
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
-import static com.winemall.starter.database.jdbc.SqlTimes.instant;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.starter.IdGenerator;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.jobs.RetentionPolicy;
 import com.winemall.starter.jobs.RetentionPolicyProvider;
 import com.winemall.starter.messaging.DeadRecord;
@@ -19,14 +19,11 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import org.springframework.jdbc.core.SimplePropertyRowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
-import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
 
 /// The tables `dead_letter` and `dead_letter_action`.
@@ -38,16 +35,15 @@ final class DeadLetterTable implements RetentionPolicyProvider {
 
     private static final String LETTER =
             """
-            id, topic, consumer, record_partition, record_offset, record_sent_at, message_key,
-            headers, payload, error, attempts, given_up_at, status,
+            id, topic, consumer, record_partition as partition, record_offset as "offset",
+            record_sent_at as sent_at, message_key as key, headers, payload as value, error,
+            attempts, given_up_at as at, status,
             (select coalesce(json_agg(json_build_object('action', kind, 'by', actor, 'at', at,
                                                         'reason', reason, 'error', action.error)
                                       order by action.id), '[]')
              from dead_letter_action action
              where dead_letter_id = dead_letter.id) as actions
             """;
-
-    private static final TypeReference<Map<String, String>> HEADERS = new TypeReference<>() {};
 
     private final JdbcClient jdbc;
     private final IdGenerator ids;
@@ -187,7 +183,7 @@ and not exists (select from dead_letter_action
                         group by topic, consumer
                         order by topic, consumer
                         """)
-                .query(new SimplePropertyRowMapper<>(Waiting.class))
+                .query(RecordMapper.of(Waiting.class))
                 .list();
     }
 
@@ -215,18 +211,7 @@ and not exists (select from dead_letter_action
     private DeadLetter letter(ResultSet row, int number) throws SQLException {
         return new DeadLetter(
                 row.getObject("id", UUID.class),
-                new DeadRecord(
-                        row.getString("topic"),
-                        row.getString("consumer"),
-                        row.getInt("record_partition"),
-                        row.getLong("record_offset"),
-                        instant(row, "record_sent_at"),
-                        row.getString("message_key"),
-                        row.getBytes("payload"),
-                        json.readValue(row.getString("headers"), HEADERS),
-                        row.getString("error"),
-                        row.getInt("attempts"),
-                        instant(row, "given_up_at")),
+                RecordMapper.read(row, DeadRecord.class),
                 Status.valueOf(row.getString("status")),
                 List.of(json.readValue(row.getString("actions"), Action[].class)));
     }

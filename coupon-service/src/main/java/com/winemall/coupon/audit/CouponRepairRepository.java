@@ -1,0 +1,75 @@
+package com.winemall.coupon.audit;
+
+import static com.winemall.starter.database.jdbc.SqlTimes.utc;
+
+import com.winemall.audit.order.OrderTrace;
+import com.winemall.contracts.CustomerId;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+
+/// Finds and restores redemptions, for repairs after a data loss.
+@Repository
+class CouponRepairRepository {
+
+    private final JdbcClient jdbc;
+
+    CouponRepairRepository(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    OrderTrace trace(UUID orderId) {
+        return jdbc.sql(
+                        """
+                        select coupon.customer_id, redemption.coupon_code
+                        from redemption join coupon on coupon.code = redemption.coupon_code
+                        where redemption.order_id = :id and redemption.state = 'REDEEMED'
+                        """)
+                .param("id", orderId)
+                .query((row, _) ->
+                        new OrderTrace(
+                                new CustomerId(row.getObject("customer_id", UUID.class)),
+                                List.of(),
+                                row.getString("coupon_code")))
+                .optional()
+                .orElse(OrderTrace.NONE);
+    }
+
+    /// @return false if no customer has this coupon
+    boolean lockAssigned(String code) {
+        return jdbc.sql(
+                        "select true from coupon where code = :code and state = 'ASSIGNED' for update")
+                .param("code", code)
+                .query(Boolean.class)
+                .optional()
+                .isPresent();
+    }
+
+    /// Whether the order has a redemption in any state, or the coupon is in use.
+    boolean hasRedemption(UUID orderId, String code) {
+        return jdbc.sql(
+                        """
+                        select exists (select from redemption
+                                       where order_id = :id or coupon_code = :code and state = 'REDEEMED')
+                        """)
+                .param("id", orderId)
+                .param("code", code)
+                .query(Boolean.class)
+                .single();
+    }
+
+    void addRedemption(UUID orderId, String code, long discount, Instant now) {
+        jdbc.sql(
+                        """
+                        insert into redemption (order_id, coupon_code, state, discount, redeemed_at, updated_at)
+                        values (:id, :code, 'REDEEMED', :discount, :now, :now)
+                        """)
+                .param("id", orderId)
+                .param("code", code)
+                .param("discount", discount)
+                .param("now", utc(now))
+                .update();
+    }
+}

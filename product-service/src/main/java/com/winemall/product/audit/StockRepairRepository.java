@@ -1,0 +1,60 @@
+package com.winemall.product.audit;
+
+import com.winemall.audit.order.OrderTrace;
+import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.OrderLine;
+import com.winemall.contracts.ProductId;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+
+/// Reads what the stock holds record about orders, for repairs after a data loss.
+@Repository
+class StockRepairRepository {
+
+    private static final int BUYERS_MAX = 50;
+
+    private final JdbcClient jdbc;
+
+    StockRepairRepository(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    OrderTrace trace(UUID orderId) {
+        var customer =
+                jdbc.sql(
+                                "select customer_id from stock_hold where order_id = :id and customer_id is not null limit 1")
+                        .param("id", orderId)
+                        .query((row, _) -> new CustomerId(row.getObject("customer_id", UUID.class)))
+                        .optional();
+        var lines =
+                jdbc.sql(
+                                "select product_id, quantity from stock_hold where order_id = :id order by product_id")
+                        .param("id", orderId)
+                        .query((row, _) ->
+                                new OrderLine(
+                                        new ProductId(row.getObject("product_id", UUID.class)),
+                                        row.getInt("quantity")))
+                        .list();
+        return new OrderTrace(customer.orElse(null), lines, null);
+    }
+
+    /// Returns the newest orders that hold or have bought the product.
+    List<UUID> buyers(UUID productId, @Nullable UUID saleId) {
+        return jdbc.sql(
+                        """
+                        select order_id from stock_hold
+                        where product_id = :id and state in ('HELD', 'COMMITTED')
+                          and sale_id is not distinct from :sale::uuid
+                        order by created_at desc, order_id desc
+                        limit :max
+                        """)
+                .param("id", productId)
+                .param("sale", saleId)
+                .param("max", BUYERS_MAX)
+                .query((row, _) -> row.getObject("order_id", UUID.class))
+                .list();
+    }
+}
