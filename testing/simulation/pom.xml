@@ -128,6 +128,7 @@
                   <excludedClasses>
                     <class>*Test</class>
                     <class>*Test$*</class>
+                    <class>*.ProjectRoot</class>
                     <class>*.StoredOrder</class>
                     <class>*.StoredSale</class>
                   </excludedClasses>

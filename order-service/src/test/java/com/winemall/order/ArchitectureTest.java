@@ -7,11 +7,15 @@ import static com.tngtech.archunit.core.domain.properties.CanBeAnnotated.Predica
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaFieldAccess.AccessType;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
@@ -25,12 +29,17 @@ import com.winemall.order.orders.Orders;
 import com.winemall.order.orders.core.Internal;
 import com.winemall.order.orders.core.order.OrderOrigin;
 import com.winemall.order.orders.core.order.OrderStatus;
+import com.winemall.order.orders.core.rules.LockedOrder;
+import com.winemall.order.orders.core.rules.OrderBatch;
 import com.winemall.order.sales.SaleChanges;
 import com.winemall.order.sales.Sales;
 import com.winemall.order.sales.core.allocation.AllocationLogEntry;
 import com.winemall.settings.OfferedMethod;
 import com.winemall.test.ArchitectureRules;
 import com.winemall.tokens.Grade;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.springframework.modulith.core.ApplicationModules;
 
@@ -80,6 +89,70 @@ class ArchitectureTest {
                     .orShould()
                     .dependOnClassesThat()
                     .areAnnotatedWith(Internal.class);
+
+    /// From the bottom up (ADR 109). A package may use only lower layers.
+    private static final List<Set<String>> CORE_LAYERS =
+            List.of(
+                    Set.of("core"),
+                    Set.of("fulfilment", "pricing", "provider"),
+                    Set.of("order"),
+                    Set.of("billing", "payments"),
+                    Set.of("refunds"),
+                    Set.of("rules"));
+
+    @ArchTest
+    static void the_core_is_layered(JavaClasses all) {
+        var upwards =
+                all.stream()
+                        .filter(resideInAnyPackage(CORE))
+                        .flatMap(it -> it.getDirectDependenciesFromSelf().stream())
+                        .filter(it -> breaksCoreLayers(it.getOriginClass(), it.getTargetClass()));
+
+        assertThat(upwards).isEmpty();
+    }
+
+    private static boolean breaksCoreLayers(JavaClass origin, JavaClass target) {
+        return resideInAnyPackage(CORE).test(target)
+                && !origin.getPackageName().equals(target.getPackageName())
+                && coreLayerOf(origin) <= coreLayerOf(target);
+    }
+
+    private static int coreLayerOf(JavaClass type) {
+        return IntStream.range(0, CORE_LAYERS.size())
+                .filter(it -> CORE_LAYERS.get(it).contains(type.getPackage().getRelativeName()))
+                .findAny()
+                .orElseThrow(() -> new AssertionError(type.getName() + " is in no layer"));
+    }
+
+    @ArchTest
+    static final ArchRule NO_RULE_CALLS_BACK_INTO_THE_FACADE =
+            noClasses()
+                    .that()
+                    .resideInAPackage(CORE)
+                    .and()
+                    .doNotBelongToAnyOf(LockedOrder.class, OrderBatch.class)
+                    .should()
+                    .dependOnClassesThat(type(LockedOrder.class));
+
+    @ArchTest
+    static final ArchRule THE_CORE_HAS_NO_PUBLIC_MUTABLE_FIELDS =
+            fields().that()
+                    .areDeclaredInClassesThat()
+                    .resideInAPackage(CORE)
+                    .and()
+                    .arePublic()
+                    .should()
+                    .beFinal();
+
+    @ArchTest
+    static void every_status_change_is_checked_against_the_transition_table(JavaClasses all) {
+        var status = all.get("com.winemall.order.orders.core.order.OrderState").getField("status");
+
+        assertThat(status.getAccessesToSelf())
+                .filteredOn(it -> it.getAccessType() == AccessType.SET)
+                .map(it -> it.getOrigin().getName())
+                .containsExactlyInAnyOrder("<init>", "changeStatus");
+    }
 
     @ArchTest
     static final ArchRule THE_CORE_OF_SALES_IS_PLAIN_JAVA =

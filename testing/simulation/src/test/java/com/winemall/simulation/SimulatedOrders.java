@@ -13,7 +13,7 @@ import com.winemall.order.orders.core.billing.AdjustmentId;
 import com.winemall.order.orders.core.billing.DestinationChange;
 import com.winemall.order.orders.core.fulfilment.ClosedDays;
 import com.winemall.order.orders.core.order.Order;
-import com.winemall.order.orders.core.order.OrderState;
+import com.winemall.order.orders.core.order.OrderBuilder;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.order.OrderTimes;
 import com.winemall.order.orders.core.order.Placement;
@@ -532,16 +532,19 @@ final class SimulatedOrders implements SimulatedService {
 
     /// Returns the order as it would be read after it was stored, without the marks of its changes.
     private static Order reread(Order order) {
-        var state =
-                new OrderState(
-                        order.checkout(),
-                        order.bill(),
-                        order.status(),
-                        order.version(),
-                        order.updatedAt());
-        ReflectionUtils.shallowCopyFieldState(
-                Objects.requireNonNull(ReflectionTestUtils.getField(order, "state")), state);
-        var placement = ReflectionTestUtils.getField(order, "placement");
-        return new Order((Placement) Objects.requireNonNull(placement), state);
+        var copy =
+                new OrderBuilder(
+                                order.checkout(),
+                                order.bill(),
+                                order.status(),
+                                order.version(),
+                                order.updatedAt())
+                        .build((Placement) field(order, "placement"));
+        ReflectionUtils.shallowCopyFieldState(field(order, "state"), field(copy, "state"));
+        return copy;
+    }
+
+    private static Object field(Order order, String name) {
+        return Objects.requireNonNull(ReflectionTestUtils.getField(order, name));
     }
 }

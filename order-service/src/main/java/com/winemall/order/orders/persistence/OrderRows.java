@@ -20,8 +20,8 @@ import com.winemall.order.orders.core.order.Checkout;
 import com.winemall.order.orders.core.order.OfflinePayment;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.Order.Cancellation;
+import com.winemall.order.orders.core.order.OrderBuilder;
 import com.winemall.order.orders.core.order.OrderOrigin;
-import com.winemall.order.orders.core.order.OrderState;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.order.Placement;
 import com.winemall.order.orders.core.pricing.Bill;
@@ -212,53 +212,52 @@ final class OrderRows {
                         row.getObject("confirmed_age", Integer.class),
                         row.getString("traceparent"),
                         placedBy(row));
-        var state =
-                new OrderState(
+        return new OrderBuilder(
                         checkout,
                         bill,
                         OrderStatus.of(row.getString("status")),
                         row.getLong("version"),
-                        instant(row, "updated_at"));
-        state.reason = convert(row.getString("reason"), CancelReason::valueOf);
-        state.conditions = conditions(row);
-        state.position = row.getObject("position", Integer.class);
-        state.toldAt = instantOrNull(row, "told_at");
-        state.paymentDueAt = instantOrNull(row, "payment_due_at");
-        state.offlinePayment =
-                convert(
-                        row.getString("direct_payment"),
-                        it -> JSON.readValue(it, OfflinePayment.class));
-        state.cancellation = cancellation(row);
-        state.dueAt = instantOrNull(row, "due_at");
-        state.sagaVersion = row.getLong("saga_version");
-        state.fulfilment = fulfilment(row);
-        state.erasedCountry = row.getString("erased_country");
-        state.shipment = shipment(row);
-        state.shippedAt = instantOrNull(row, "shipped_at");
-        state.withdrawnNumbers = withdrawnNumbers(row);
-        state.pickup = convert(row.getString("pickup"), it -> JSON.readValue(it, Pickup.class));
-        state.receivedAt = instantOrNull(row, "received_at");
-        state.hold = convert(row.getString("hold"), FulfilmentHold::valueOf);
-        state.isShort = row.getBoolean("is_short");
-        state.inDoubt = row.getBoolean("in_doubt");
-        state.addressChangedAt = instantOrNull(row, "address_changed_at");
-        state.boxId = convert(row.getObject("box_id", UUID.class), OrderId::new);
-        state.packedAt = instantOrNull(row, "packed_at");
-        state.refunded = row.getBoolean("refunded");
-        state.unitsKept =
-                convert(
-                        row.getString("units_kept"),
-                        it -> List.of(JSON.readValue(it, Integer[].class)));
-        state.contentsChangedAt = instantOrNull(row, "contents_changed_at");
-        state.keptForBox = row.getLong("kept_for_box");
-        state.basis = basis(row);
-        state.deadlineCountsFrom = instantOrNull(row, "deadline_counts_from");
-        state.replaces = convert(row.getObject("replaces", UUID.class), OrderId::new);
-        state.isReopened = row.getBoolean("is_reopened");
-        state.isCorrected = row.getBoolean("is_corrected");
-        state.reinstates = convert(row.getObject("reinstates", UUID.class), OrderId::new);
-        state.reinstatedAs = convert(row.getObject("reinstated_as", UUID.class), OrderId::new);
-        return new Order(placement(row), state);
+                        instant(row, "updated_at"))
+                .reason(convert(row.getString("reason"), CancelReason::valueOf))
+                .conditions(conditions(row))
+                .position(row.getObject("position", Integer.class))
+                .toldAt(instantOrNull(row, "told_at"))
+                .paymentDueAt(instantOrNull(row, "payment_due_at"))
+                .offlinePayment(
+                        convert(
+                                row.getString("direct_payment"),
+                                it -> JSON.readValue(it, OfflinePayment.class)))
+                .cancellation(cancellation(row))
+                .dueAt(instantOrNull(row, "due_at"))
+                .sagaVersion(row.getLong("saga_version"))
+                .fulfilment(fulfilment(row))
+                .erasedCountry(row.getString("erased_country"))
+                .shipment(shipment(row))
+                .shippedAt(instantOrNull(row, "shipped_at"))
+                .withdrawnNumbers(withdrawnNumbers(row))
+                .pickup(convert(row.getString("pickup"), it -> JSON.readValue(it, Pickup.class)))
+                .receivedAt(instantOrNull(row, "received_at"))
+                .hold(convert(row.getString("hold"), FulfilmentHold::valueOf))
+                .isShort(row.getBoolean("is_short"))
+                .inDoubt(row.getBoolean("in_doubt"))
+                .addressChangedAt(instantOrNull(row, "address_changed_at"))
+                .boxId(convert(row.getObject("box_id", UUID.class), OrderId::new))
+                .packedAt(instantOrNull(row, "packed_at"))
+                .refunded(row.getBoolean("refunded"))
+                .unitsKept(
+                        convert(
+                                row.getString("units_kept"),
+                                it -> List.of(JSON.readValue(it, Integer[].class))))
+                .contentsChangedAt(instantOrNull(row, "contents_changed_at"))
+                .keptForBox(row.getLong("kept_for_box"))
+                .basis(basis(row))
+                .deadlineCountsFrom(instantOrNull(row, "deadline_counts_from"))
+                .replaces(convert(row.getObject("replaces", UUID.class), OrderId::new))
+                .isReopened(row.getBoolean("is_reopened"))
+                .isCorrected(row.getBoolean("is_corrected"))
+                .reinstates(convert(row.getObject("reinstates", UUID.class), OrderId::new))
+                .reinstatedAs(convert(row.getObject("reinstated_as", UUID.class), OrderId::new))
+                .build(placement(row));
     }
 
     private static Conditions conditions(ResultSet row) throws SQLException {

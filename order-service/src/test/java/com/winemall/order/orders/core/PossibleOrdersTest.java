@@ -64,7 +64,7 @@ import tools.jackson.databind.json.JsonMapper;
 class PossibleOrdersTest {
 
     private static final Path FILE =
-            project().resolve("testing/shop/src/test/resources/possible-orders.jsonl");
+            ProjectRoot.resolve("testing/shop/src/test/resources/possible-orders.jsonl");
 
     private static final JsonMapper JSON =
             JsonMapper.builder()
@@ -420,13 +420,4 @@ class PossibleOrdersTest {
     }
 
     record Possible(OrderView order, List<RefundState> refunds) {}
-
-    /// The run with planted bugs starts this test in another module's directory.
-    private static Path project() {
-        var directory = Path.of("").toAbsolutePath();
-        while (!Files.isDirectory(directory.resolve(".mvn"))) {
-            directory = directory.getParent();
-        }
-        return directory;
-    }
 }

@@ -28,8 +28,8 @@ import com.winemall.order.orders.core.fulfilment.StoreId;
 import com.winemall.order.orders.core.order.Checkout;
 import com.winemall.order.orders.core.order.FulfilmentSettings;
 import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.core.order.OrderBuilder;
 import com.winemall.order.orders.core.order.OrderOrigin;
-import com.winemall.order.orders.core.order.OrderState;
 import com.winemall.order.orders.core.order.OrderTimes;
 import com.winemall.order.orders.core.order.Placement;
 import com.winemall.order.orders.core.payments.Payment;
@@ -455,16 +455,19 @@ public final class StoredOrder {
 
     /// Returns the order as it would be read after it was stored, without the marks of its changes.
     private static Order reread(Order order) {
-        var state =
-                new OrderState(
-                        order.checkout(),
-                        order.bill(),
-                        order.status(),
-                        order.version(),
-                        order.updatedAt());
-        ReflectionUtils.shallowCopyFieldState(
-                Objects.requireNonNull(ReflectionTestUtils.getField(order, "state")), state);
-        var placement = ReflectionTestUtils.getField(order, "placement");
-        return new Order((Placement) Objects.requireNonNull(placement), state);
+        var copy =
+                new OrderBuilder(
+                                order.checkout(),
+                                order.bill(),
+                                order.status(),
+                                order.version(),
+                                order.updatedAt())
+                        .build((Placement) field(order, "placement"));
+        ReflectionUtils.shallowCopyFieldState(field(order, "state"), field(copy, "state"));
+        return copy;
+    }
+
+    private static Object field(Order order, String name) {
+        return Objects.requireNonNull(ReflectionTestUtils.getField(order, name));
     }
 }

@@ -1,6 +1,7 @@
 package com.winemall.order.orders.core.billing;
 
 import com.winemall.contracts.OrderId;
+import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.pricing.Bill;
 import com.winemall.order.orders.core.pricing.LineItem;
 import java.time.Instant;
@@ -42,6 +43,45 @@ public record Adjustment(
         removed = List.copyOf(removed);
     }
 
+    /// Creates the adjustment for a change of the bill. It has no notes yet.
+    public static Adjustment requested(
+            AdjustmentId id, Order order, BillChange change, List<LineItem> removed, Instant now) {
+        return new Adjustment(
+                id,
+                order.id(),
+                order.version(),
+                removed,
+                change.billBefore(),
+                change.billAfter(),
+                change.refund(),
+                change.retained(),
+                change.repriced(),
+                null,
+                null,
+                now,
+                null,
+                null);
+    }
+
+    /// Creates an adjustment that only restocks written-off units of a line, and refunds nothing.
+    public static Adjustment restocking(AdjustmentId id, Order order, LineItem line, Instant now) {
+        return new Adjustment(
+                id,
+                order.id(),
+                order.version(),
+                List.of(line.withUnits(0)),
+                order.bill(),
+                order.bill(),
+                0,
+                0,
+                0,
+                null,
+                null,
+                now,
+                null,
+                null);
+    }
+
     /// Returns the part of the amount that is for the delivery.
     public long delivery() {
         return Math.clamp(before.deliveryCost() - after.deliveryCost(), 0, amount);
@@ -61,6 +101,10 @@ public record Adjustment(
 
     public Adjustment withoutNotes() {
         return with(null, null, stockSettledAt, dueAt);
+    }
+
+    public Adjustment withNotes(@Nullable String why, @Nullable String words) {
+        return with(why, words, stockSettledAt, dueAt);
     }
 
     private Adjustment with(

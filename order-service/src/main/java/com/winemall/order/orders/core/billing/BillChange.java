@@ -64,7 +64,7 @@ public record BillChange(OrderId id, Box before, Box after, long discountLost, l
                 .filter(it -> it.refund() == wanted);
     }
 
-    public Bill billBefore() {
+    Bill billBefore() {
         return before.member(id).bill();
     }
 
@@ -78,12 +78,12 @@ public record BillChange(OrderId id, Box before, Box after, long discountLost, l
                 : 0;
     }
 
-    public long retained() {
+    long retained() {
         return after.member(id).basis().deducted() - before.member(id).basis().deducted();
     }
 
     /// Returns the price increase of the remaining units, less any part that staff have waived.
-    public long repriced() {
+    long repriced() {
         return Math.max(0, discountLost + deliveryCostAdded() - granted);
     }
 

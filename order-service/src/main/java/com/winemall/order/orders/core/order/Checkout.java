@@ -18,11 +18,15 @@ public record Checkout(
 
     public static final Checkout NONE = new Checkout(null, null, null, null, null);
 
-    public Checkout withTerms(String version) {
+    static Checkout byStaff(Order.Staff staff) {
+        return new Checkout(null, null, null, null, staff);
+    }
+
+    Checkout withTerms(String version) {
         return new Checkout(couponCode, version, confirmedAge, traceparent, placedBy);
     }
 
-    public Checkout withConfirmedAge(int age) {
+    Checkout withConfirmedAge(int age) {
         return new Checkout(couponCode, termsVersion, age, traceparent, placedBy);
     }
 }

@@ -82,7 +82,7 @@ public final class Handover {
             revision.edit().shippedAt = revision.now();
         }
         revision.edit().shipment = by;
-        order.move(OrderStatus.SHIPPING, null);
+        order.move(OrderTransition.SHIP, null);
     }
 
     @Internal
@@ -91,7 +91,7 @@ public final class Handover {
         revision.edit().shipment = null;
         revision.edit().shippedAt = null;
         revision.edit().packedAt = state.contentsChangedAt == null ? state.packedAt : null;
-        order.move(OrderStatus.PREPARING, null);
+        order.move(OrderTransition.UNDO_SHIPMENT, null);
     }
 
     private void withdrawNumbersExcept(List<String> kept) {
@@ -106,26 +106,26 @@ public final class Handover {
     @Internal
     public void deliver() {
         revision.edit().receivedAt = revision.now();
-        order.move(OrderStatus.DELIVERED, null);
+        order.move(OrderTransition.DELIVER, null);
     }
 
     @Internal
     public void withdrawDelivery() {
         revision.edit().receivedAt = null;
-        order.move(OrderStatus.SHIPPING, null);
+        order.move(OrderTransition.UNDO_DELIVERY, null);
     }
 
     @Internal
     public void makeReady(Pickup waiting) {
         setCounter(null);
         revision.edit().pickup = waiting;
-        order.move(OrderStatus.READY, waiting.collectBy());
+        order.move(OrderTransition.MAKE_READY, waiting.collectBy());
     }
 
     @Internal
     public void withdrawReadiness() {
         revision.edit().pickup = null;
-        order.move(OrderStatus.PREPARING, null);
+        order.move(OrderTransition.UNDO_READY, null);
     }
 
     @Internal
@@ -167,7 +167,7 @@ public final class Handover {
         setCounter(null);
         revision.edit().pickup = ended;
         revision.edit().receivedAt = revision.now();
-        order.move(OrderStatus.COLLECTED, null);
+        order.move(OrderTransition.COLLECT, null);
     }
 
     public boolean goesToCountryOf(Fulfilment other) {

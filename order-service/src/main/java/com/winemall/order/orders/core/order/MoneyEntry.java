@@ -28,6 +28,11 @@ public record MoneyEntry(
     /// The limit keeps the sum of an order's entries exact, also in a browser.
     public static final long AMOUNT_MAX = 1_000_000_000_000L;
 
+    public static MoneyEntry recorded(
+            UUID id, Kind kind, Means means, long amount, String by, Instant now) {
+        return new MoneyEntry(id, kind, means, amount, by, now, null, null);
+    }
+
     /// Returns what the entry adds to the money that the shop has.
     long effect() {
         if (withdrawnAt != null) {

@@ -107,13 +107,12 @@ public final class OfflinePaymentState {
     /// Undoes [Order#markPaid], and all that staff have done since to prepare the order.
     @Internal
     public void reopen() {
-        order.require(OrderStatus.PREPARING);
         var next = order.revision().edit();
         next.isReopened = true;
         next.hold = state.hold == FulfilmentHold.TEST_PAYMENT ? null : state.hold;
         next.packedAt = null;
         next.addressChangedAt = null;
-        order.move(OrderStatus.NOTPAYED, state.paymentDueAt);
+        order.move(OrderTransition.UNDO_OFFLINE_PAYMENT, state.paymentDueAt);
     }
 
     @Internal

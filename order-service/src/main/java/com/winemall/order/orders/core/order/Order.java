@@ -35,10 +35,8 @@ public final class Order {
     private final OrderStatus statusBefore;
     private final OrderRevision revision;
 
-    /// Rehydrates a stored order.
-    ///
     /// @param state the mutable state, which this order takes ownership of
-    public Order(Placement placement, OrderState state) {
+    Order(Placement placement, OrderState state) {
         this.placement = placement;
         this.state = state;
         this.statusBefore = state.status;
@@ -56,7 +54,7 @@ public final class Order {
             OrderTimes times,
             Instant now) {
         var origin = checkout.placedBy() == null ? OrderOrigin.CHECKOUT : OrderOrigin.STAFF;
-        var terms = new Placement.Terms(origin, whenOutOfStock, null, null, 0);
+        var terms = Placement.Terms.standard(origin, whenOutOfStock);
         var state = OrderState.pending(lines, checkout, times, now);
         state.fulfilment = fulfilment;
         return new Order(Placement.of(id, customer, terms, times, now), state);
@@ -73,6 +71,43 @@ public final class Order {
         return new Order(
                 Placement.of(id, customer, terms, times, now),
                 OrderState.pending(lines, Checkout.NONE, times, now));
+    }
+
+    /// Creates an order that replaces bottles of this one.
+    public Order replacement(
+            OrderId id,
+            List<LineItem> lines,
+            Staff by,
+            @Nullable Fulfilment destination,
+            OrderTimes times,
+            Instant now) {
+        var replacement =
+                placed(
+                        id,
+                        customerId(),
+                        lines,
+                        WhenOutOfStock.CANCEL,
+                        Checkout.byStaff(by),
+                        destination,
+                        times,
+                        now);
+        replacement.state.replaces = id();
+        return replacement;
+    }
+
+    /// Creates an order that reinstates this lapsed one, with its prices and conditions.
+    public Order successor(
+            Placement next, Checkout checkout, OfflinePayment account, OrderTimes times) {
+        var lines =
+                linesLeft().stream()
+                        .map(it -> LineItem.agreed(it.productId(), it.quantity(), it.unitPrice()))
+                        .toList();
+        var successor = OrderState.pending(lines, checkout, times, next.at());
+        successor.fulfilment = state.fulfilment;
+        successor.conditions = conditions();
+        successor.offlinePayment = account.askedUntil(next.at());
+        successor.reinstates = id();
+        return new Order(next, successor);
     }
 
     public BillingState billing() {
@@ -119,7 +154,7 @@ public final class Order {
     @Internal
     public void backorder(int place, Instant askAgainAt) {
         revision.edit().position = place;
-        move(OrderStatus.BACKORDERED, askAgainAt);
+        move(OrderTransition.BACKORDER, askAgainAt);
     }
 
     /// Sets the prices once the stock is reserved. A backorder leaves its queue.
@@ -133,58 +168,64 @@ public final class Order {
     public void openForPayment(Instant deadline) {
         revision.edit().deadlineCountsFrom = revision.now();
         revision.edit().paymentDueAt = deadline;
-        move(OrderStatus.NOTPAYED, deadline);
+        move(OrderTransition.ACCEPT, deadline);
     }
 
     @Internal
     public void requestCancellation(Cancellation wanted, Instant askAgainAt) {
         revision.edit().cancellation = wanted;
-        move(state.status, askAgainAt);
+        reschedule(askAgainAt);
     }
 
-    /// Keeps the note and the message that staff wrote when they cancelled the order.
+    /// Ends the order before the saga has compensated.
+    ///
+    /// @param askAgainAt when to resend the event to the saga
     @Internal
-    public void keepNotesOf(Cancellation why) {
+    public void end(Cancellation why, Instant askAgainAt) {
+        boolean isTimeout = why.reason() == CancelReason.PAYMENT_TIMEOUT;
+        move(isTimeout ? OrderTransition.TIME_OUT : OrderTransition.CANCEL, askAgainAt);
+        recordEnd(why);
+    }
+
+    /// Ends the order because the saga has compensated.
+    @Internal
+    public void endWithSaga(Cancellation why) {
+        move(OrderTransition.ofSagaCancellation(why.reason()), null);
+        recordEnd(why);
+    }
+
+    /// Keeps the reason, and any note or message that staff wrote.
+    private void recordEnd(Cancellation why) {
+        revision.edit().reason = why.reason();
+        revision.edit().position = null;
         if (why.reason() == CancelReason.OPERATOR
                 && (why.note() != null || why.message() != null)) {
             revision.edit().cancellation = why;
         }
     }
 
-    /// @param askAgainAt when to resend the event to the saga; null if the saga has ended
-    @Internal
-    public void end(CancelReason why, @Nullable Instant askAgainAt) {
-        revision.edit().reason = why;
-        revision.edit().position = null;
-        move(OrderStatus.endedBy(why), askAgainAt);
-    }
-
     // The payment.
 
     @Internal
     public void startPaying() {
-        require(OrderStatus.NOTPAYED);
-        revision.edit(Change.TRANSIENT).status = OrderStatus.PAYING;
+        changeStatus(OrderTransition.START_PAYMENT, Change.TRANSIENT);
         revision.edit(Change.TRANSIENT).dueAt = null;
     }
 
     @Internal
     public void authorize(Instant askAgainAt) {
-        require(OrderStatus.PAYING);
-        move(OrderStatus.PAYING, askAgainAt);
+        move(OrderTransition.AUTHORISE_PAYMENT, askAgainAt);
     }
 
     @Internal
     public void reopenForPayment() {
-        require(OrderStatus.PAYING);
-        move(OrderStatus.NOTPAYED, state.paymentDueAt);
+        move(OrderTransition.FAIL_PAYMENT, state.paymentDueAt);
     }
 
     @Internal
     public void markPaid(boolean byTestPayment) {
-        require(OrderStatus.PAYING);
         revision.edit().hold = byTestPayment ? FulfilmentHold.TEST_PAYMENT : state.hold;
-        move(OrderStatus.PREPARING, null);
+        move(OrderTransition.CAPTURE_PAYMENT, null);
     }
 
     /// Moves the payment deadline. It also moves while a payment is under way, so that the customer
@@ -192,7 +233,7 @@ public final class Order {
     @Internal
     public void extend(Instant deadline) {
         revision.edit().paymentDueAt = deadline;
-        move(state.status, state.status == OrderStatus.NOTPAYED ? deadline : state.dueAt);
+        reschedule(state.status == OrderStatus.NOTPAYED ? deadline : state.dueAt);
     }
 
     @Internal
@@ -203,17 +244,48 @@ public final class Order {
 
     /// Triggers the timer when recorded payments cover the order, or when a reopened order has lost
     /// its stock, whichever change caused it.
-    @Internal
-    public void wakeIfDecided() {
+    void wakeIfDecided() {
         var offline = offline();
         if (offline.isCovered() || offline.hasLostItsBottles()) {
             setDueAt(revision.now());
         }
     }
 
+    /// Records the terms and the age that the customer confirmed. Earlier confirmations are kept.
     @Internal
-    public void setCheckout(Checkout next) {
-        revision.edit(Change.INTERNAL).checkout = next;
+    public void confirm(@Nullable String termsVersion, @Nullable Integer age) {
+        if (termsVersion != null && state.checkout.termsVersion() == null) {
+            revision.edit(Change.INTERNAL).checkout = state.checkout.withTerms(termsVersion);
+        }
+        if (age != null && state.checkout.confirmedAge() == null) {
+            revision.edit(Change.INTERNAL).checkout = state.checkout.withConfirmedAge(age);
+        }
+    }
+
+    @Internal
+    public void markTold(Instant at) {
+        revision.edit(Change.INTERNAL).toldAt = at;
+    }
+
+    @Internal
+    public void countDeadlineFrom(Instant time) {
+        revision.edit(Change.INTERNAL).deadlineCountsFrom = time;
+    }
+
+    @Internal
+    public void setHold(@Nullable FulfilmentHold hold) {
+        revision.edit().hold = hold;
+    }
+
+    @Internal
+    public void setShort(boolean isShort) {
+        revision.edit().isShort = isShort;
+        wakeIfDecided();
+    }
+
+    @Internal
+    public void setInDoubt(boolean inDoubt) {
+        revision.edit(Change.BY_AUDIT).inDoubt = inDoubt;
     }
 
     @Internal
@@ -225,19 +297,26 @@ public final class Order {
         revision.edit(Change.INTERNAL).fulfilment = null;
     }
 
-    @Internal
-    public void move(OrderStatus to, @Nullable Instant due) {
-        var next = revision.edit();
-        next.status = to;
-        next.dueAt = due;
-        wakeIfDecided();
+    void move(OrderTransition transition, @Nullable Instant due) {
+        changeStatus(transition, Change.VISIBLE);
+        reschedule(due);
     }
 
-    @Internal
-    public void require(OrderStatus expected) {
-        if (state.status != expected) {
-            throw new IllegalStateException(id() + " is " + state.status + ", not " + expected);
+    /// The only place where an order's status changes.
+    ///
+    /// @throws IllegalStateException if the transition is not allowed from the current status
+    private void changeStatus(OrderTransition transition, Change change) {
+        if (!transition.isAllowedFrom(state.status)) {
+            throw new IllegalStateException(
+                    "%s is not allowed for order %s in status %s"
+                            .formatted(transition, id(), state.status));
         }
+        revision.edit(change).status = transition.target();
+    }
+
+    private void reschedule(@Nullable Instant due) {
+        revision.edit().dueAt = due;
+        wakeIfDecided();
     }
 
     /// Returns the status that the order had when it was loaded.

@@ -27,7 +27,7 @@ public final class OrderRevision {
         now = time;
     }
 
-    public Instant now() {
+    Instant now() {
         if (now == null) {
             throw new IllegalStateException(
                     "an order can only change in the batch that has locked it");
@@ -36,11 +36,11 @@ public final class OrderRevision {
     }
 
     /// Returns the state for a [Change#VISIBLE] change.
-    public OrderState edit() {
+    OrderState edit() {
         return edit(Change.VISIBLE);
     }
 
-    public OrderState edit(Change change) {
+    OrderState edit(Change change) {
         var time = now();
         isChanged = true;
         if (change == Change.INTERNAL) {
@@ -81,7 +81,7 @@ public final class OrderRevision {
         return isAnnounced;
     }
 
-    public enum Change {
+    enum Change {
         /// Updates the version and the timestamp, and notifies listeners.
         VISIBLE,
         /// Skips the notification, because another change follows within moments.

@@ -1,9 +1,8 @@
 package com.winemall.order.orders.core.order;
 
 import com.fasterxml.jackson.annotation.JsonValue;
-import com.winemall.contracts.CancelReason;
 
-/// The status that customers see.
+/// The status that customers see. [OrderTransition] lists the allowed changes.
 public enum OrderStatus {
     /// The saga is deciding.
     PENDING,
@@ -36,23 +35,6 @@ public enum OrderStatus {
     @Override
     public String toString() {
         return this == BACKORDERED ? BACKORDERED_ON_THE_WIRE : name();
-    }
-
-    static OrderStatus endedBy(CancelReason reason) {
-        return switch (reason) {
-            case STOCK_OUT -> STOCK_OUT;
-            case PAYMENT_TIMEOUT -> TIMEOUT;
-            case COUPON_REJECTED,
-                    PRODUCT_NOT_FOUND,
-                    CUSTOMER_REQUEST,
-                    OPERATOR,
-                    INELIGIBLE,
-                    OVERDUE,
-                    STOCK_LOST,
-                    SOLD_AT_COUNTER,
-                    WAIT_EXPIRED ->
-                    CANCELLED;
-        };
     }
 
     /// Whether the saga is still deciding.

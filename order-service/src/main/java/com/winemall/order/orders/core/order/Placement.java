@@ -31,5 +31,11 @@ public record Placement(
             WhenOutOfStock whenOutOfStock,
             @Nullable SaleId saleId,
             @Nullable Duration reservationWindow,
-            int minimumBottles) {}
+            int minimumBottles) {
+
+        /// Returns the terms of an order that belongs to no limited sale.
+        static Terms standard(OrderOrigin origin, WhenOutOfStock whenOutOfStock) {
+            return new Terms(origin, whenOutOfStock, null, null, 0);
+        }
+    }
 }

@@ -139,7 +139,7 @@ public record Payment(
     public Payment authorized(
             @Nullable String providerReference, @Nullable Instant takenAt, Instant now) {
         var known = providerReference == null ? reference : providerReference;
-        return moved(PaymentStatus.AUTHORIZED, takenAt, null, null, known, now);
+        return idle(PaymentStatus.AUTHORIZED, takenAt, known, now);
     }
 
     public Payment failed(String reason, Instant now) {
@@ -168,7 +168,7 @@ public record Payment(
     }
 
     public Payment captured(Instant now) {
-        return moved(PaymentStatus.CAPTURED, capturedOr(now), null, null, reference, now);
+        return idle(PaymentStatus.CAPTURED, capturedOr(now), reference, now);
     }
 
     public Payment capturing(Instant now) {
@@ -220,15 +220,24 @@ public record Payment(
     }
 
     public Payment released(Instant now) {
-        return moved(PaymentStatus.RETURNED, capturedAt, null, null, reference, now);
+        return idle(PaymentStatus.RETURNED, capturedAt, reference, now);
     }
 
     public Payment leftToRefund(Instant now) {
-        return moved(PaymentStatus.RETURNED, capturedOr(now), null, null, reference, now);
+        return idle(PaymentStatus.RETURNED, capturedOr(now), reference, now);
     }
 
     private Instant capturedOr(Instant now) {
         return capturedAt == null ? now : capturedAt;
+    }
+
+    /// Moves to a status in which no provider request is due, and clears the last error.
+    private Payment idle(
+            PaymentStatus to,
+            @Nullable Instant captured,
+            @Nullable String providerReference,
+            Instant now) {
+        return moved(to, captured, null, null, providerReference, now);
     }
 
     /// Records that the provider did not respond, and schedules a retry.

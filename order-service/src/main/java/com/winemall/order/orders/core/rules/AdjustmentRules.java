@@ -42,7 +42,7 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
             return notPossible("The order is " + order.status());
         }
         if (order.needsStaffFor(why)) {
-            return notPossible(LockedOrder.PACKED);
+            return notPossible(OrderCancellationRules.PACKED);
         }
         var split = LineSplit.of(order.lines(), lines).orElse(null);
         if (split == null) {
@@ -52,7 +52,7 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
             if (new BoxRules(order, batch).prevents(why)) {
                 return notPossible(BoxRules.HAS_ADDED_ORDERS);
             }
-            new LockedOrder(order, batch).end(why);
+            new OrderCancellationRules(order, batch).end(why);
             return new Outcome.Settled(order);
         }
         boolean isPaid = captured() != null;
@@ -166,21 +166,7 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
         var line = order.bill().lineOf(units.productId());
         order.setBill(order.bill().with(line.plusWrittenOff(-units.quantity())));
         askForStock(
-                new Adjustment(
-                        new AdjustmentId(batch.ids.get()),
-                        order.id(),
-                        order.version(),
-                        List.of(line.withUnits(0)),
-                        order.bill(),
-                        order.bill(),
-                        0,
-                        0,
-                        0,
-                        null,
-                        null,
-                        batch.now,
-                        null,
-                        null));
+                Adjustment.restocking(new AdjustmentId(batch.ids.get()), order, line, batch.now));
     }
 
     /// Previews what the customer would pay or be refunded after cancelling these units, or
@@ -267,7 +253,7 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
         if (!restock) {
             writeOff(split);
         }
-        var adjustment = billing().refund(difference, split.removed(), reason, message);
+        var adjustment = billing().refund(difference, split.removed()).withNotes(reason, message);
         askForStock(adjustment);
         return new Outcome.Adjusted(order, adjustment);
     }
@@ -296,17 +282,14 @@ public record AdjustmentRules(Order order, OrderBatch batch) {
         var adjustment =
                 batch.adjustments.put(
                         billing()
-                                .refund(
-                                        difference,
-                                        split.removed(),
-                                        wanted.reason(),
-                                        wanted.message())
+                                .refund(difference, split.removed())
+                                .withNotes(wanted.reason(), wanted.message())
                                 .with(batch.now, null));
         if (!wanted.restock()) {
             writeOff(split);
         }
         // The cancellation has no message for the customer, because the refund carries it.
-        new LockedOrder(order, batch)
+        new OrderCancellationRules(order, batch)
                 .end(
                         new Order.Cancellation(CancelReason.OPERATOR, wanted.reason()),
                         isCustomersChoice);

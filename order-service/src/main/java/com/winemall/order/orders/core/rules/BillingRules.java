@@ -10,7 +10,6 @@ import com.winemall.order.orders.core.pricing.LineItem;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /// Stores the bills that [Box] computes, and refunds each order any decrease.
 ///
@@ -55,7 +54,7 @@ record BillingRules(Order order, OrderBatch batch) {
     void settleOthers(Box before, Box after) {
         for (var member : after.members()) {
             if (!member.id().equals(order.id())) {
-                new BillingRules(batch.get(member.id()).order(), batch).settle(before, after);
+                new BillingRules(batch.order(member.id()), batch).settle(before, after);
             }
         }
     }
@@ -66,7 +65,7 @@ record BillingRules(Order order, OrderBatch batch) {
             store(after.member(order.id()));
             var difference = new BillChange(order.id(), before, after, 0, 0);
             if (difference.refund() > 0) {
-                batch.adjustments.put(refund(difference, List.of(), null, null));
+                batch.adjustments.put(refund(difference, List.of()));
             }
         }
     }
@@ -81,11 +80,7 @@ record BillingRules(Order order, OrderBatch batch) {
     }
 
     /// Requests the refund of a difference, and returns its adjustment for the caller to store.
-    Adjustment refund(
-            BillChange difference,
-            List<LineItem> removed,
-            @Nullable String reason,
-            @Nullable String message) {
+    Adjustment refund(BillChange difference, List<LineItem> removed) {
         var id = new AdjustmentId(batch.ids.get());
         long amount = difference.refund();
         if (amount > 0) {
@@ -98,20 +93,6 @@ record BillingRules(Order order, OrderBatch batch) {
             batch.payments.put(payment.partlyRefunded(amount, batch.now));
             new RefundRules(order, batch).request(id.value(), amount);
         }
-        return new Adjustment(
-                id,
-                order.id(),
-                order.version(),
-                removed,
-                difference.billBefore(),
-                difference.billAfter(),
-                amount,
-                difference.retained(),
-                difference.repriced(),
-                reason,
-                message,
-                batch.now,
-                null,
-                null);
+        return Adjustment.requested(id, order, difference, removed, batch.now);
     }
 }

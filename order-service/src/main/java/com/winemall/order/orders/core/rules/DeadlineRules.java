@@ -5,7 +5,6 @@ import com.winemall.order.orders.core.fulfilment.FulfilmentHold;
 import com.winemall.order.orders.core.fulfilment.Pickup;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderOrigin;
-import com.winemall.order.orders.core.order.OrderRevision.Change;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.rules.ExtensionRules.Outcome;
 import java.time.Duration;
@@ -29,7 +28,7 @@ public record DeadlineRules(Order order, OrderBatch batch) {
     /// Records when a ballot winner was emailed. Idempotent: only the first report counts.
     public void told(Instant at) {
         if (order.toldAt() == null) {
-            order.revision().edit(Change.INTERNAL).toldAt = at;
+            order.markTold(at);
             skipClosedDays();
             followMail();
         }
@@ -79,7 +78,7 @@ public record DeadlineRules(Order order, OrderBatch batch) {
         if (!closed.lastEnd().isAfter(since)) {
             return false;
         }
-        countFrom(closed.lastEnd());
+        order.countDeadlineFrom(closed.lastEnd());
         var deadline = deadline();
         var later = closed.postpone(deadline, since);
         boolean moves =
@@ -123,7 +122,7 @@ public record DeadlineRules(Order order, OrderBatch batch) {
     /// Starts a window with this nominal end, and returns its deadline adjusted for closed days.
     Instant startUntil(Instant end) {
         var closed = batch.closedDays();
-        countFrom(Collections.max(List.of(batch.now, closed.lastEnd())));
+        order.countDeadlineFrom(Collections.max(List.of(batch.now, closed.lastEnd())));
         return closed.postpone(end, batch.now);
     }
 
@@ -149,10 +148,6 @@ public record DeadlineRules(Order order, OrderBatch batch) {
         } else {
             order.setDueAt(deadline());
         }
-    }
-
-    private void countFrom(Instant time) {
-        order.revision().edit(Change.INTERNAL).deadlineCountsFrom = time;
     }
 
     private Instant deadline() {

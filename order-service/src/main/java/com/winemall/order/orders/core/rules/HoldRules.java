@@ -2,7 +2,6 @@ package com.winemall.order.orders.core.rules;
 
 import com.winemall.order.orders.core.fulfilment.FulfilmentHold;
 import com.winemall.order.orders.core.order.Order;
-import com.winemall.order.orders.core.order.OrderRevision.Change;
 import com.winemall.order.orders.core.rules.FulfilmentRules.Outcome;
 import org.jspecify.annotations.Nullable;
 
@@ -32,17 +31,14 @@ public record HoldRules(Order order, OrderBatch batch) {
     /// Starts or ends the hold [FulfilmentHold#SHORT].
     public void setShort(boolean isShort) {
         if (order.isShort() != isShort) {
-            change(() -> {
-                order.revision().edit().isShort = isShort;
-                order.wakeIfDecided();
-            });
+            change(() -> order.setShort(isShort));
         }
     }
 
     /// Starts or ends the hold [FulfilmentHold#IN_DOUBT].
     public void setInDoubt(boolean inDoubt) {
         if (order.isInDoubt() != inDoubt) {
-            change(() -> order.revision().edit(Change.BY_AUDIT).inDoubt = inDoubt);
+            change(() -> order.setInDoubt(inDoubt));
         }
     }
 
@@ -52,7 +48,7 @@ public record HoldRules(Order order, OrderBatch batch) {
     /// @param why the hold; null to clear it
     void set(@Nullable FulfilmentHold why) {
         var next = order.storedHold() == FulfilmentHold.TEST_PAYMENT ? order.storedHold() : why;
-        change(() -> order.revision().edit().hold = next);
+        change(() -> order.setHold(next));
     }
 
     private void change(Runnable ofHold) {

@@ -308,7 +308,7 @@ public record OfflinePaymentRules(Order order, OrderBatch batch) {
             UUID id, MoneyEntry.Kind kind, MoneyEntry.Means means, long amount, String by) {
 
         MoneyEntry at(Instant now) {
-            return new MoneyEntry(id, kind, means, amount, by, now, null, null);
+            return MoneyEntry.recorded(id, kind, means, amount, by, now);
         }
     }
 }

@@ -131,7 +131,7 @@ public final class OrderBatch {
     }
 
     void publish(OrderEvent event) {
-        get(event.orderId()).order().revision().published();
+        order(event.orderId()).revision().published();
         events.add(event);
         // The other events have a webhook, or begin a step whose result has one.
         if (!(event instanceof OrderEvent.PaymentPageOpened)) {
@@ -153,7 +153,15 @@ public final class OrderBatch {
 
     /// @throws IllegalStateException if there is no such order
     public LockedOrder get(OrderId id) {
-        return find(id).orElseThrow(() -> new IllegalStateException("no order " + id));
+        return new LockedOrder(order(id), this);
+    }
+
+    Order order(OrderId id) {
+        var order = orders.get(id);
+        if (order == null) {
+            throw new IllegalStateException("no order " + id);
+        }
+        return order;
     }
 
     /// Returns the other orders in this order's box. They are locked now, and are part of the batch

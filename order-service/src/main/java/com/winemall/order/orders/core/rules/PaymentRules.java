@@ -102,16 +102,10 @@ public record PaymentRules(Order order, OrderBatch batch) {
             @Nullable Fulfilment wanted,
             @Nullable String termsVersion,
             @Nullable Integer confirmedAge) {
-        var locked = new LockedOrder(order, batch);
         if (wanted != null) {
-            locked.fulfilment().choose(wanted);
+            new FulfilmentRules(order, batch).choose(wanted);
         }
-        if (termsVersion != null) {
-            locked.acceptTerms(termsVersion);
-        }
-        if (confirmedAge != null && order.checkout().confirmedAge() == null) {
-            order.setCheckout(order.checkout().withConfirmedAge(confirmedAge));
-        }
+        order.confirm(termsVersion, confirmedAge);
     }
 
     /// Sets the order to PAYING before any money moves. The order is locked, so this cannot race
@@ -335,7 +329,7 @@ public record PaymentRules(Order order, OrderBatch batch) {
 
     /// @param error the provider's error message
     private void end(CancelReason why, String error) {
-        order.end(why, batch.askAgainAt());
+        order.end(new Order.Cancellation(why, null), batch.askAgainAt());
         giveBack(error);
         batch.publish(OrderEvents.ended(order, null));
     }

@@ -10,10 +10,8 @@ import com.winemall.order.orders.core.order.Checkout;
 import com.winemall.order.orders.core.order.OfflinePayment;
 import com.winemall.order.orders.core.order.Order;
 import com.winemall.order.orders.core.order.OrderOrigin;
-import com.winemall.order.orders.core.order.OrderState;
 import com.winemall.order.orders.core.order.OrderStatus;
 import com.winemall.order.orders.core.order.Placement;
-import com.winemall.order.orders.core.pricing.LineItem;
 import com.winemall.order.orders.core.rules.OfflinePaymentRules.NewEntry;
 import java.time.Duration;
 import java.util.Map;
@@ -93,20 +91,11 @@ public record ReinstatementRules(Order order, OrderBatch batch) {
 
     /// Creates an order that has the wines, the prices, the terms and the money of this one.
     private Order successor(OfflinePayment account, Order.Staff by, Duration within) {
-        var lines =
-                order.linesLeft().stream()
-                        .map(it -> LineItem.agreed(it.productId(), it.quantity(), it.unitPrice()))
-                        .toList();
+
         var agreed = order.checkout();
         var checkout =
                 new Checkout(coupon(), agreed.termsVersion(), agreed.confirmedAge(), null, by);
         var times = batch.settings.times();
-
-        var state = OrderState.pending(lines, checkout, times, batch.now);
-        state.fulfilment = order.fulfilment();
-        state.conditions = order.conditions();
-        state.offlinePayment = account.askedUntil(batch.now);
-        state.reinstates = order.id();
 
         var terms =
                 new Placement.Terms(
@@ -116,7 +105,8 @@ public record ReinstatementRules(Order order, OrderBatch batch) {
                         within,
                         order.billing().bottlesToKeep());
         var id = new OrderId(batch.ids.get());
-        return new Order(Placement.of(id, order.customerId(), terms, times, batch.now), state);
+        var placement = Placement.of(id, order.customerId(), terms, times, batch.now);
+        return order.successor(placement, checkout, account, times);
     }
 
     private Outcome repeated(OrderId successorId, @Nullable NewEntry late) {

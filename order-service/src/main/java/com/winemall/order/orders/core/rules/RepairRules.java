@@ -147,7 +147,7 @@ public record RepairRules(Order order, OrderBatch batch) {
         }
         order.revision().skipLostVersions();
         if (!order.status().isEnded()) {
-            new LockedOrder(order, batch)
+            new OrderCancellationRules(order, batch)
                     .end(new Order.Cancellation(CancelReason.OPERATOR, NOTE, message));
         }
         if (intent != null && intent.atProvider() > 0) {

@@ -3,13 +3,8 @@ package com.winemall.order.orders.core.rules;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
-import com.winemall.contracts.WhenOutOfStock;
 import com.winemall.order.orders.core.fulfilment.Fulfilment;
-import com.winemall.order.orders.core.order.Checkout;
 import com.winemall.order.orders.core.order.Order;
-import com.winemall.order.orders.core.order.OrderOrigin;
-import com.winemall.order.orders.core.order.OrderState;
-import com.winemall.order.orders.core.order.Placement;
 import com.winemall.order.orders.core.pricing.LineItem;
 import com.winemall.order.orders.core.pricing.LineSplit;
 import java.util.List;
@@ -69,17 +64,8 @@ public record ReplacementRules(Order order, OrderBatch batch) {
                 units.stream()
                         .map(it -> LineItem.agreed(it.productId(), it.quantity(), 0))
                         .toList();
-        var times = batch.settings.times();
-
-        var state =
-                OrderState.pending(
-                        lines, new Checkout(null, null, null, null, by), times, batch.now);
-        state.fulfilment = destination();
-        state.replaces = order.id();
-
-        var terms = new Placement.Terms(OrderOrigin.STAFF, WhenOutOfStock.CANCEL, null, null, 0);
         var id = new OrderId(batch.ids.get());
-        return new Order(Placement.of(id, order.customerId(), terms, times, batch.now), state);
+        return order.replacement(id, lines, by, destination(), batch.settings.times(), batch.now);
     }
 
     /// If the order's store was removed, the first open one takes its place.

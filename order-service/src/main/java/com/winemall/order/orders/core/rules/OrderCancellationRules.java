@@ -1,0 +1,91 @@
+package com.winemall.order.orders.core.rules;
+
+import com.winemall.contracts.CancelReason;
+import com.winemall.contracts.ProductId;
+import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
+import com.winemall.order.orders.core.billing.AdjustOrder;
+import com.winemall.order.orders.core.fulfilment.Fulfilment;
+import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.core.order.OrderStatus;
+import com.winemall.order.orders.core.pricing.LineItem;
+import java.util.List;
+
+/// Cancels a whole order, and starts its compensation.
+record OrderCancellationRules(Order order, OrderBatch batch) {
+
+    static final String PACKED = "The order is packed. Ask the shop to cancel it";
+
+    /// Cancels an unshipped order. If the saga is still processing it, this requests the
+    /// cancellation asynchronously. Idempotent.
+    CancellationOutcome cancel(Order.Cancellation wanted) {
+        if (order.needsStaffFor(wanted)) {
+            return new CancellationOutcome.NotPossible(order, PACKED);
+        }
+        if (new BoxRules(order, batch).prevents(wanted)) {
+            return new CancellationOutcome.NotPossible(order, BoxRules.HAS_ADDED_ORDERS);
+        }
+        if (order.status().isCancellableAtOnce()) {
+            end(wanted);
+            return new CancellationOutcome.Done(order);
+        }
+        if (order.status().isUndecided() && order.cancellation() == null) {
+            order.requestCancellation(wanted, batch.askAgainAt());
+            batch.publish(OrderEvents.cancelRequested(order, wanted));
+            return new CancellationOutcome.Done(order);
+        }
+        return order.status().isUndecided() || order.status() == OrderStatus.CANCELLED
+                ? new CancellationOutcome.Already(order)
+                : new CancellationOutcome.NotPossible(order, "The order is " + order.status());
+    }
+
+    /// Removes wines that the merchant has cancelled, and cancels the order if nothing payable
+    /// remains. An order with other wines is left unchanged while it is undecided, being paid, or
+    /// paid and in doubt, so the caller must retry.
+    void cancelWines(List<ProductId> wines, Order.Cancellation why) {
+        var held = order.linesLeft();
+        var lines =
+                held.stream()
+                        .filter(it -> wines.contains(it.productId()))
+                        .map(LineItem::toOrderLine)
+                        .toList();
+        if (lines.size() == held.size()) {
+            cancel(why);
+            return;
+        }
+        var outcome = new AdjustmentRules(order, batch).cancel(lines, why);
+        if (outcome instanceof AdjustOrder.Outcome.NotPossible
+                && order.status() == OrderStatus.NOTPAYED) {
+            cancel(why);
+        }
+    }
+
+    /// Cancels an order of a deleted account, unless it is paid and can be sent. A paid order for
+    /// pick-up is cancelled and refunded, because the account has no name left that staff could
+    /// compare with an identity document. So is a paid order without an address, because its
+    /// customer can no longer give one.
+    void customerLeft() {
+        var wanted = order.fulfilment();
+        boolean canBeSent =
+                wanted != null
+                        && wanted.type() == Fulfilment.Type.DELIVERY
+                        && batch.settings.fulfilment().delivery();
+        if (order.status() != OrderStatus.PREPARING || !canBeSent) {
+            cancel(new Order.Cancellation(CancelReason.CUSTOMER_REQUEST, null));
+        }
+    }
+
+    /// Ends the order and immediately starts to void or refund its payment. The saga then releases
+    /// the stock and the coupon, and replies with [OrderCanceled].
+    void end(Order.Cancellation why) {
+        end(why, why.reason() == CancelReason.CUSTOMER_REQUEST);
+    }
+
+    void end(Order.Cancellation why, boolean isCustomersChoice) {
+        new BillingRules(order, batch).orderEnds(isCustomersChoice);
+        order.end(why, batch.askAgainAt());
+        new PaymentRules(order, batch).giveBack(null);
+        new BoxRules(order, batch).ended();
+        new WithdrawalRules(order, batch).orderEnded();
+        batch.publish(OrderEvents.ended(order, why.note()));
+    }
+}

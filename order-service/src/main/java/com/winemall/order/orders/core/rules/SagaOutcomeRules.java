@@ -1,0 +1,127 @@
+package com.winemall.order.orders.core.rules;
+
+import com.winemall.contracts.CancelReason;
+import com.winemall.contracts.outcome.OrderOutcome;
+import com.winemall.contracts.outcome.OrderOutcome.OrderAwaitingStock;
+import com.winemall.contracts.outcome.OrderOutcome.OrderCanceled;
+import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
+import com.winemall.contracts.outcome.OrderOutcome.OrderStockCommitted;
+import com.winemall.contracts.outcome.OrderOutcome.OrderStockReduced;
+import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.core.order.OrderStatus;
+import com.winemall.order.orders.core.pricing.Bill;
+import com.winemall.order.orders.core.pricing.BillingBasis;
+import java.util.Objects;
+
+/// Applies the saga's outcomes to an order.
+record SagaOutcomeRules(Order order, OrderBatch batch) {
+
+    /// Applies a saga outcome as an idempotent consumer: duplicate and stale outcomes are detected
+    /// by version and ignored.
+    ///
+    /// @throws IllegalStateException if stock was committed for an order whose payment has not
+    ///   started
+    void apply(OrderOutcome outcome) {
+        boolean isNew = outcome.version() > order.sagaVersion();
+        boolean isAwaited = isNew && order.status().isUndecided();
+        if (isNew) {
+            batch.reported.add(order.id());
+        }
+        switch (outcome) {
+            case OrderAwaitingStock awaiting when isAwaited -> backordered(awaiting);
+            case OrderCompleted completed when isAwaited -> completed(completed);
+            // The saga replies to a reopened order's next payment with the same outcome.
+            case OrderStockCommitted committed when order.offline().isReopened() -> {
+                if (order.status() == OrderStatus.PAYING
+                        && committed.version() >= order.sagaVersion()) {
+                    stockCommitted(committed);
+                }
+            }
+            case OrderStockCommitted committed when isNew -> stockCommitted(committed);
+            case OrderCanceled canceled when isNew -> canceled(canceled);
+            // An adjustment does not change the saga's version.
+            case OrderStockReduced reduced ->
+                    new AdjustmentRules(order, batch).stockSettled(reduced.orderVersion());
+            case OrderAwaitingStock _,
+                    OrderCompleted _,
+                    OrderStockCommitted _,
+                    OrderCanceled _ -> {}
+        }
+    }
+
+    private void backordered(OrderAwaitingStock awaiting) {
+        order.outcomeApplied(awaiting.version());
+        if (order.cancellation() == null) {
+            var askAgainAt = batch.now.plus(batch.settings.times().backorderTimeout());
+            order.backorder(awaiting.position(), askAgainAt);
+        }
+    }
+
+    private void completed(OrderCompleted completed) {
+        order.outcomeApplied(completed.version());
+        var bill = order.bill().priced(completed);
+        order.billing()
+                .setBasis(
+                        BillingBasis.of(
+                                Objects.requireNonNullElse(completed.couponMinimum(), 0L),
+                                isSentForFree(bill)));
+        order.price(bill);
+        // A pending cancellation keeps its retry time. If every outcome postponed it, the request
+        // might never be resent.
+        if (order.cancellation() == null) {
+            order.openForPayment(completed.paymentDueAt());
+            if (order.total() == 0) {
+                new PaymentRules(order, batch).startFree();
+            } else if (order.offline().reinstates() != null) {
+                new OfflinePaymentRules(order, batch).reinstated();
+            }
+        }
+    }
+
+    private boolean isSentForFree(Bill bill) {
+        return order.replaces() == null
+                && batch.settings.fulfilment().chargesDelivery(order.fulfilment())
+                && order.conditions().delivery().costOf(bill.bottles(), bill.subtotal()) == 0;
+    }
+
+    private void stockCommitted(OrderStockCommitted committed) {
+        switch (order.status()) {
+            case PAYING -> {
+                order.outcomeApplied(committed.version());
+                order.setDueAt(null);
+                new PaymentRules(order, batch).capture();
+            }
+            case PENDING, BACKORDERED, NOTPAYED ->
+                    throw new IllegalStateException(
+                            committed + " for an order in " + order.status());
+            case PREPARING,
+                    SHIPPING,
+                    DELIVERED,
+                    READY,
+                    COLLECTED,
+                    STOCK_OUT,
+                    TIMEOUT,
+                    CANCELLED -> {}
+        }
+    }
+
+    private void canceled(OrderCanceled canceled) {
+        order.outcomeApplied(canceled.version());
+        if (order.status().isEnded()) {
+            // The order had already ended here. The saga has now confirmed that, so stop resending
+            // the last event.
+            order.setDueAt(null);
+        } else {
+            new BillingRules(order, batch)
+                    .orderEnds(canceled.reason() == CancelReason.CUSTOMER_REQUEST);
+            order.endWithSaga(
+                    new Order.Cancellation(canceled.reason(), canceled.note(), canceled.message()));
+            new PaymentRules(order, batch).giveBack(null);
+            new BoxRules(order, batch).ended();
+        }
+        batch.undone.add(order);
+        if (order.billing().hasWrittenOff()) {
+            batch.partIsBack(order);
+        }
+    }
+}

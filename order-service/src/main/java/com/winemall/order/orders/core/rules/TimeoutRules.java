@@ -1,0 +1,75 @@
+package com.winemall.order.orders.core.rules;
+
+import com.winemall.contracts.CancelReason;
+import com.winemall.contracts.order.OrderEvent;
+import com.winemall.order.orders.core.order.Order;
+import com.winemall.order.orders.core.order.OrderStatus;
+
+/// Decides what happens when an order's timer fires.
+record TimeoutRules(Order order, OrderBatch batch) {
+
+    /// Handles the order's timeout. Ends an order that was not paid or collected in time, and
+    /// otherwise resends the event that the saga has not acknowledged.
+    ///
+    /// @throws IllegalStateException if the order has no reason to be due
+    void handleDue() {
+        switch (order.status()) {
+            case NOTPAYED -> {
+                if (order.offline().hasLostItsBottles()) {
+                    end(CancelReason.SOLD_AT_COUNTER);
+                    return;
+                }
+                if (order.offlinePayment() != null
+                        && new OfflinePaymentRules(order, batch).handleDue()) {
+                    return;
+                }
+                if (!order.isOverdue(batch.now)) {
+                    throw new IllegalStateException(
+                            order.id() + " has not missed its payment deadline");
+                }
+                if (deadlines().skipClosedDays() || deadlines().followMail()) {
+                    // The order ends then, unless product-service has extended its hold.
+                    order.setDueAt(batch.askAgainAt());
+                } else {
+                    end(CancelReason.PAYMENT_TIMEOUT);
+                }
+            }
+            case READY -> {
+                if (deadlines().isSuspended()) {
+                    order.setDueAt(null);
+                } else if (!deadlines().skipClosedDays()) {
+                    end(CancelReason.OVERDUE);
+                }
+            }
+            case PENDING, BACKORDERED -> repeatPlacement();
+            case PAYING -> repeat(OrderEvents.authorized(order));
+            case TIMEOUT, CANCELLED -> repeat(OrderEvents.ended(order, null));
+            case PREPARING, SHIPPING, DELIVERED, COLLECTED, STOCK_OUT ->
+                    throw new IllegalStateException(
+                            order.id() + " awaits no answer in status " + order.status());
+        }
+    }
+
+    private void repeatPlacement() {
+        repeat(OrderEvents.placed(order, batch.settings));
+        var cancellation = order.cancellation();
+        if (cancellation != null) {
+            repeat(OrderEvents.cancelRequested(order, cancellation));
+        } else if (order.status() == OrderStatus.BACKORDERED) {
+            order.setDueAt(batch.now.plus(batch.settings.times().backorderTimeout()));
+        }
+    }
+
+    private void repeat(OrderEvent event) {
+        batch.publish(event);
+        order.setDueAt(batch.askAgainAt());
+    }
+
+    private void end(CancelReason reason) {
+        new OrderCancellationRules(order, batch).end(new Order.Cancellation(reason, null));
+    }
+
+    private DeadlineRules deadlines() {
+        return new DeadlineRules(order, batch);
+    }
+}
