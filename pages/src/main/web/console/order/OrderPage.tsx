@@ -111,13 +111,13 @@ export function OrderPage({ id }: { id: string }) {
       <Facts order={order.data} />
       {it?.stuckReason && <WhyStuck saga={it} />}
       {it && needsStaff(it) && sagaActions}
-      {it && <SagaSection saga={it} />}
       {may("payments") && <Disputes order={order.data} />}
       <MoneyEntries order={order.data} reload={reload} />
       <Returns withdrawals={withdrawals} reload={reload} />
       <Refunds orderId={id} refunds={refunds.data ?? []} reload={reload} />
       {may("invoices") && <OrderInvoices order={order.data} />}
       <Replacements orders={replacements.data ?? []} />
+      {it && <SagaSection saga={it} />}
       <StaffActions id={id} />
     </Board>
   );

@@ -28,14 +28,14 @@ const COLUMNS: Column<Saga>[] = [
   {
     title: text.state,
     cell: (saga) => (
-      <>
+      <div class="row">
         <span class={`badge ${lookOf(saga)}`}>
           <StateName state={saga.state} />
-        </span>{" "}
+        </span>
         <span class="soft">
           {saga.reason ? text.reasons[saga.reason] : text.states[saga.state]}
         </span>
-      </>
+      </div>
     ),
   },
   { title: text.placed, cell: ({ createdAt }) => <Since at={createdAt} />, isAmount: true },
@@ -79,7 +79,6 @@ export function SagasPage() {
   const [query] = useQuery();
   return (
     <Board title={text.areas.sagas}>
-      <LiveOverview />
       <SearchForm label={text.find} hint={text.findOrder}>
         <Select
           name="state"
@@ -105,6 +104,7 @@ export function SagasPage() {
         <SearchResults />
       ) : (
         <>
+          <LiveOverview />
           <InPhase phase="COMPENSATED" />
           <Stuck span={12} />
           <InPhase phase="COMPENSATING" />
