@@ -17,6 +17,7 @@ import { SagaOverview } from "./SagaOverview";
 import { StateName } from "./StateName";
 
 const PACE = 2_000;
+const FILTERS = ["state", "phase", "reason", "stuck"] as const;
 
 const ORDER: Column<Saga>[] = [
   { title: text.order, cell: ({ orderId }) => <OrderLink id={orderId} /> },
@@ -100,7 +101,7 @@ export function SagasPage() {
           <span>{text.onlyStuck}</span>
         </label>
       </SearchForm>
-      {query.size > 0 ? (
+      {["q", "page", ...FILTERS].some((name) => query.has(name)) ? (
         <SearchResults />
       ) : (
         <>
@@ -149,7 +150,7 @@ const InPhase = ({ phase }: { phase: keyof typeof text.saga.phases }) => (
 );
 
 function SearchResults() {
-  const search = { size: 25, ...useOrderSearch(["state", "phase", "reason", "stuck"]) };
+  const search = { size: 25, ...useOrderSearch([...FILTERS]) };
   return (
     <Rows
       title={text.areas.sagas}
