@@ -5,6 +5,8 @@ import static com.winemall.test.ArchitectureRules.ENTITIES_AND_REPOSITORIES_ARE_
 import static com.winemall.test.ArchitectureRules.FEATURES_FORM_NO_CYCLE;
 import static com.winemall.test.ArchitectureRules.NAMES_SAY_WHAT_A_THING_IS;
 import static com.winemall.test.ArchitectureRules.ONLY_FIRST_COME_WRITES_POOLS;
+import static com.winemall.test.ArchitectureRules.ONLY_REQUEST_HANDLING_CREATES_PROBLEMS;
+import static com.winemall.test.ArchitectureRules.PACKAGES_FORM_NO_CYCLE;
 import static com.winemall.test.ArchitectureRules.ROWS_ARE_READ_AT_ONCE;
 import static com.winemall.test.ArchitectureRules.SETTINGS_ARE_RECORDS;
 import static com.winemall.test.ArchitectureRules.SQL_NAMES_THE_COLUMNS_OF_TABLES;
@@ -24,6 +26,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests each rule with a class that violates it, and applies the rules to the starter.
@@ -85,6 +88,31 @@ class ArchitectureTest {
     }
 
     @Test
+    void finds_a_cycle_between_a_package_and_its_subpackage() {
+        assertThat(violations(PACKAGES_FORM_NO_CYCLE, planted("nested")))
+                .singleElement()
+                .asString()
+                .contains("Slice planted.nested.child");
+        assertThat(violations(PACKAGES_FORM_NO_CYCLE, planted("adapters"))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "RackRules, 1",
+        "RackRepository, 1",
+        "RackListener, 1",
+        "RackJob, 1",
+        "FillRackHandler, 0"
+    })
+    void finds_problems_that_are_created_outside_request_handling(String name, int expected) {
+        assertThat(
+                        violations(
+                                ONLY_REQUEST_HANDLING_CREATES_PROBLEMS,
+                                plantedClass("problems", name)))
+                .hasSize(expected);
+    }
+
+    @Test
     void finds_settings_outside_of_records() {
         assertThat(violations(SETTINGS_ARE_RECORDS, planted("settings"))).hasSize(1);
     }
@@ -119,6 +147,8 @@ class ArchitectureTest {
                         "THE_DOMAIN_KNOWS_NO_TECHNOLOGY",
                         "ADAPTERS_DO_NOT_KNOW_EACH_OTHER",
                         "FEATURES_FORM_NO_CYCLE",
+                        "PACKAGES_FORM_NO_CYCLE",
+                        "ONLY_REQUEST_HANDLING_CREATES_PROBLEMS",
                         "ONLY_FIRST_COME_WRITES_POOLS",
                         "TIME_AND_IDS_ARE_GIVEN",
                         "NAMES_SAY_WHAT_A_THING_IS",
@@ -141,6 +171,8 @@ class ArchitectureTest {
         assertThat(STARTER).hasSizeGreaterThan(50);
 
         FEATURES_FORM_NO_CYCLE.check(STARTER);
+        PACKAGES_FORM_NO_CYCLE.check(STARTER);
+        ONLY_REQUEST_HANDLING_CREATES_PROBLEMS.check(STARTER);
         NAMES_SAY_WHAT_A_THING_IS.check(STARTER);
         SETTINGS_ARE_RECORDS.check(STARTER);
         ROWS_ARE_READ_AT_ONCE.check(STARTER);

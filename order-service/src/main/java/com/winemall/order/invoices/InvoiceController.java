@@ -81,7 +81,11 @@ class InvoiceController implements InvoiceLookupApi {
                     String month,
             @Valid Paging paging) {
         KnownParameters.require(request, "month", "page", "size", "after");
-        return invoices.newestFirst(month == null ? null : YearMonth.parse(month), paging);
+        long before =
+                paging.after() == null
+                        ? Long.MAX_VALUE
+                        : invoices.positionOf(paging.after()).orElseThrow(Paging::unknownAfter);
+        return invoices.newestFirst(month == null ? null : YearMonth.parse(month), before, paging);
     }
 
     /// @param month the month of issue in the shop's time zone, such as `2027-01`

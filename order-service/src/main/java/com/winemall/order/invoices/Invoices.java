@@ -175,16 +175,16 @@ class Invoices {
                         .param("order", order.value()));
     }
 
+    Optional<Long> positionOf(UUID id) {
+        return jdbc.sql("select position from invoice where id = :id")
+                .param("id", id)
+                .query(Long.class)
+                .optional();
+    }
+
     /// @param month the month of issue, or null for all months
-    PageOf<InvoiceView> newestFirst(@Nullable YearMonth month, Paging paging) {
-        long before =
-                paging.after() == null
-                        ? Long.MAX_VALUE
-                        : jdbc.sql("select position from invoice where id = :id")
-                                .param("id", paging.after())
-                                .query(Long.class)
-                                .optional()
-                                .orElseThrow(Paging::unknownAfter);
+    /// @param before the exclusive upper bound of the documents' positions
+    PageOf<InvoiceView> newestFirst(@Nullable YearMonth month, long before, Paging paging) {
         var content =
                 views(
                         inMonth(

@@ -112,8 +112,8 @@ class SettingsRules {
     }
 
     private void checkLook(Look look) {
-        pictures.requireUploaded("value.logo", look.logo());
-        pictures.requireUploaded("value.picture", look.picture());
+        new PictureField("value.logo", look.logo()).requireUploaded(pictures);
+        new PictureField("value.picture", look.picture()).requireUploaded(pictures);
     }
 
     private static void checkMerchant(ShopSettings after) {

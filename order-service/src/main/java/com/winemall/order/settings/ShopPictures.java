@@ -1,8 +1,6 @@
 package com.winemall.order.settings;
 
-import com.winemall.starter.web.ProblemException;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import org.springframework.data.jpa.repository.Modifying;
 import org.springframework.data.jpa.repository.Query;
 import org.springframework.data.repository.Repository;
@@ -14,16 +12,6 @@ public interface ShopPictures extends Repository<ShopPicture, String> {
     Optional<ShopPicture> findOneByName(String name);
 
     boolean existsByName(String name);
-
-    /// Checks a field of a request that may name a picture.
-    ///
-    /// @throws ProblemException if no picture has this name
-    default void requireUploaded(String field, @Nullable String name) {
-        if (name != null && !existsByName(name)) {
-            throw ProblemException.invalid(
-                    field, "must be a name from POST /api/settings/pictures");
-        }
-    }
 
     /// Ignores a picture that exists, so that both requests of a double click succeed.
     @Transactional

@@ -7,7 +7,7 @@ import java.util.UUID;
 import org.springframework.data.jpa.repository.Lock;
 import org.springframework.data.repository.Repository;
 
-/// The entries of the catalogue. Change them through [Products], which also keeps their search
+/// The entries of the catalogue. Change them through [ProductWriter], which also keeps their search
 /// texts and former prices up to date.
 public interface CatalogueEntries extends Repository<CatalogueEntry, UUID> {
 

@@ -60,7 +60,7 @@ class ProductController {
     private final ProductUsage usage;
     private final ProductRows rows;
     private final FormerPrices formerPrices;
-    private final Products products;
+    private final ProductWriter products;
     private final ProductQueries queries;
     private final ReviewStockHandler reviewing;
     private final DeleteProductHandler deleting;
@@ -76,7 +76,7 @@ class ProductController {
             ProductUsage usage,
             ProductRows rows,
             FormerPrices formerPrices,
-            Products products,
+            ProductWriter products,
             ProductQueries queries,
             ReviewStockHandler reviewing,
             DeleteProductHandler deleting,

@@ -3,7 +3,7 @@ package com.winemall.product.imports;
 import com.winemall.contracts.ProductId;
 import com.winemall.product.catalogue.NewProduct;
 import com.winemall.product.catalogue.ProductRows;
-import com.winemall.product.catalogue.Products;
+import com.winemall.product.catalogue.ProductWriter;
 import com.winemall.product.catalogue.ProductsStored.Indexing;
 import com.winemall.product.imports.plan.ImportRules;
 import com.winemall.product.imports.plan.ImportStep;
@@ -53,14 +53,14 @@ class ImportWriter {
 
     private final ProductRows rows;
     private final ImportRules rules;
-    private final Products products;
+    private final ProductWriter products;
     private final ReviewStockHandler reviewing;
     private final Clock clock;
 
     ImportWriter(
             ProductRows rows,
             ImportRules rules,
-            Products products,
+            ProductWriter products,
             ReviewStockHandler reviewing,
             Clock clock) {
         this.rows = rows;

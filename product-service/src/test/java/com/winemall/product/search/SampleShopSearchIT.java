@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.winemall.contracts.ProductId;
 import com.winemall.product.ProductServiceTest;
 import com.winemall.product.catalogue.ProductFields;
-import com.winemall.product.catalogue.Products;
+import com.winemall.product.catalogue.ProductWriter;
 import com.winemall.product.catalogue.ProductsStored;
 import com.winemall.starter.web.Paging;
 import com.winemall.test.TestClock;
@@ -35,7 +35,7 @@ class SampleShopSearchIT {
 
     private static final Path WINES = Path.of("../tools/local-mall/src/main/resources/wines.json");
 
-    private final Products products;
+    private final ProductWriter products;
     private final ProductFinder finder;
     private final JdbcClient jdbc;
     private final JsonMapper json;
@@ -43,7 +43,7 @@ class SampleShopSearchIT {
     private final Map<ProductId, String> keys = new HashMap<>();
 
     SampleShopSearchIT(
-            Products products,
+            ProductWriter products,
             ProductFinder finder,
             JdbcClient jdbc,
             JsonMapper json,

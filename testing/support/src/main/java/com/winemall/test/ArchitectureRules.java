@@ -1,7 +1,13 @@
 package com.winemall.test;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
+import static com.tngtech.archunit.core.domain.JavaConstructor.CONSTRUCTOR_NAME;
+import static com.tngtech.archunit.core.domain.properties.CanBeAnnotated.Predicates.annotatedWith;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -57,6 +63,24 @@ public final class ArchitectureRules {
             slices().matching("com.winemall.(*).(*)..")
                     .should()
                     .beFreeOfCycles()
+                    .allowEmptyShould(true);
+
+    /// Each package is a slice, so a package and its subpackage cannot use each other either.
+    @ArchTest
+    public static final ArchRule PACKAGES_FORM_NO_CYCLE =
+            slices().matching("com.winemall.(**)").should().beFreeOfCycles();
+
+    /// A `ProblemException` is an HTTP response, and these classes have no request to respond to.
+    /// They may catch one from a client that they share with a controller.
+    @ArchTest
+    public static final ArchRule ONLY_REQUEST_HANDLING_CREATES_PROBLEMS =
+            noClasses()
+                    .that(areIndependentOfRequests())
+                    .should()
+                    .accessTargetWhere(
+                            describe(
+                                    "a ProblemException is created",
+                                    access -> createsProblem(access.getTarget())))
                     .allowEmptyShould(true);
 
     /// A service that wrote to Redis or to the tables of a pool by itself would set the two apart.
@@ -131,6 +155,33 @@ public final class ArchitectureRules {
     @ArchTest
     public static final ArchRule SQL_NAMES_THE_COLUMNS_OF_TABLES =
             classes().should(new NamesColumns()).allowEmptyShould(true);
+
+    private static DescribedPredicate<JavaClass> areIndependentOfRequests() {
+        var role =
+                nameMatching(
+                        "com\\.winemall\\.(.*Repository|.*Job|starter\\.messaging\\..*Listener)");
+        return resideInAnyPackage("..core..", "..persistence..", "..kafka..")
+                .or(belongTo(assignableTo(role)))
+                .or(belongTo(annotatedWith("org.springframework.stereotype.Repository")))
+                .and(resideOutsideOfPackage("..web.."))
+                .as("are domain cores, repositories, Kafka listeners or jobs");
+    }
+
+    /// Matches constructors and factory methods, whether they are called or referenced.
+    private static boolean createsProblem(AccessTarget target) {
+        if (!(target instanceof AccessTarget.CodeUnitAccessTarget code)) {
+            return false;
+        }
+        var created =
+                code.getName().equals(CONSTRUCTOR_NAME) ? code.getOwner() : code.getRawReturnType();
+        return created.getClassHierarchy().stream().anyMatch(ArchitectureRules::isWebException);
+    }
+
+    /// Uses reflection, because ArchUnit does not import the superclasses of a library's classes.
+    private static boolean isWebException(JavaClass type) {
+        return type.getPackageName().equals("com.winemall.starter.web")
+                && Exception.class.isAssignableFrom(type.reflect());
+    }
 
     private static boolean usesClockOrRandom(AccessTarget target) {
         var owner = target.getOwner().getName();

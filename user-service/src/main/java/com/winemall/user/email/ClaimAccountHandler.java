@@ -93,8 +93,8 @@ public class ClaimAccountHandler {
     ///
     /// @throws ProblemException `INVALID_LINK`
     Member find(Secret token) {
-        return members.findOneById(tokens.find(token, Purpose.CLAIM_ACCOUNT).customerId())
-                .orElseThrow(AccountDeleted::new);
+        var link = tokens.find(token, Purpose.CLAIM_ACCOUNT).orElseThrow(InvalidLinkException::new);
+        return members.findOneById(link.customerId()).orElseThrow(AccountDeleted::new);
     }
 
     /// @param advertising the marketing consent, or null to keep the imported one
@@ -106,10 +106,10 @@ public class ClaimAccountHandler {
             @Nullable Language language,
             String passwordHash,
             @Nullable Boolean advertising) {
-        var link = tokens.find(token, Purpose.CLAIM_ACCOUNT);
+        var link = tokens.find(token, Purpose.CLAIM_ACCOUNT).orElseThrow(InvalidLinkException::new);
         var member = members.findLockedById(link.customerId()).orElseThrow(AccountDeleted::new);
         // Another request may have used the token before this one got the lock.
-        tokens.find(token, Purpose.CLAIM_ACCOUNT);
+        tokens.find(token, Purpose.CLAIM_ACCOUNT).orElseThrow(InvalidLinkException::new);
         member.changePassword(passwordHash);
         claim(member, name, language);
         if (advertising != null) {

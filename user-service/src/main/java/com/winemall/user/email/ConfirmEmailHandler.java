@@ -142,14 +142,16 @@ public class ConfirmEmailHandler {
     /// @throws ProblemException `INVALID_LINK`, or `EMAIL_TAKEN` if another member has the address
     ///   or has confirmed the same mailbox
     void confirm(Secret token) {
-        var link = tokens.find(token, Purpose.CONFIRM_EMAIL);
+        var link = tokens.find(token, Purpose.CONFIRM_EMAIL).orElseThrow(InvalidLinkException::new);
         var member = members.findLockedById(link.customerId()).orElseThrow(AccountDeleted::new);
         confirm(member, new EmailAddress(link.email()));
     }
 
     /// @param member the member, which must be locked or new
     public void confirm(Member member, EmailAddress email) {
-        emailLocks.claimForConfirmation(member, email);
+        if (!emailLocks.claimForConfirmation(member, email)) {
+            throw new EmailTaken();
+        }
         boolean changed = !member.email().equals(email.value());
         if (!member.emailConfirmed() && mailboxes.include(email)) {
             // The time is rounded up, because access tokens carry it in whole seconds.

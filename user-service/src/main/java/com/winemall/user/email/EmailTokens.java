@@ -7,8 +7,6 @@ import com.winemall.starter.jobs.RetentionPolicy;
 import com.winemall.starter.jobs.RetentionPolicyProvider;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.secret.Sha256;
-import com.winemall.starter.web.ProblemException;
-import com.winemall.user.UserProblem;
 import com.winemall.user.secret.RandomToken;
 import java.time.Clock;
 import java.time.Duration;
@@ -107,8 +105,8 @@ public class EmailTokens implements RetentionPolicyProvider {
                 .single();
     }
 
-    /// @throws ProblemException `INVALID_LINK`
-    EmailToken find(Secret token, Purpose purpose) {
+    /// @return empty if the token is unknown, expired or already used
+    Optional<EmailToken> find(Secret token, Purpose purpose) {
         return jdbc.sql(
                         """
                         select customer_id, email
@@ -119,11 +117,7 @@ public class EmailTokens implements RetentionPolicyProvider {
                 .param("purpose", purpose.name())
                 .param("now", utc(clock.instant()))
                 .query(EmailToken.class)
-                .optional()
-                .orElseThrow(() ->
-                        new ProblemException(
-                                UserProblem.INVALID_LINK,
-                                "It has expired or has been used; request a new one"));
+                .optional();
     }
 
     /// Invalidates all links of a member whose address or password has changed.

@@ -128,13 +128,16 @@ class ResetPasswordController {
     @PutMapping
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void reset(@Valid @RequestBody Reset body, HttpServletRequest request) {
-        var link = tokens.find(body.token(), Purpose.RESET_PASSWORD);
+        var link =
+                tokens.find(body.token(), Purpose.RESET_PASSWORD)
+                        .orElseThrow(InvalidLinkException::new);
         var hash = passwords.hash(body.password());
         transaction.executeWithoutResult(_ -> {
             attempts.reset(link.email(), ClientNetwork.of(request));
             var member = members.findLockedById(link.customerId()).orElseThrow(AccountDeleted::new);
             // Another request may have used the token before this one got the lock.
-            tokens.find(body.token(), Purpose.RESET_PASSWORD);
+            tokens.find(body.token(), Purpose.RESET_PASSWORD)
+                    .orElseThrow(InvalidLinkException::new);
             passwordChanges.change(member, hash);
             members.saveAndFlush(member);
             log.atInfo().addKeyValue("customerId", member.id()).log("password reset");

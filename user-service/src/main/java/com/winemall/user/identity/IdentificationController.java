@@ -8,6 +8,7 @@ import com.winemall.starter.web.ProblemCodes;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.UserProblem;
 import com.winemall.user.consent.AdvertisingConsents;
+import com.winemall.user.member.AccountDeleted;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
@@ -88,7 +89,9 @@ class IdentificationController {
                             UserProblem.UNDER_AGE,
                             "You may buy wine from 1 January of the year in which you turn 19");
                 }
-                yield people.identify(caller.id(), person).profile();
+                yield people.identify(caller.id(), person)
+                        .orElseThrow(AccountDeleted::new)
+                        .profile();
             }
             case AdultCheck.Answer.UnknownToken _ ->
                     throw ProblemException.invalid("token", "is unknown to the agency");

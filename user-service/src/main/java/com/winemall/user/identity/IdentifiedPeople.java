@@ -5,7 +5,6 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 import com.winemall.contracts.CustomerId;
 import com.winemall.starter.jobs.RetentionPolicy;
 import com.winemall.starter.jobs.RetentionPolicyProvider;
-import com.winemall.user.member.AccountDeleted;
 import com.winemall.user.member.Member;
 import com.winemall.user.member.MemberEvents;
 import com.winemall.user.member.Members;
@@ -16,6 +15,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,9 +53,14 @@ class IdentifiedPeople implements RetentionPolicyProvider {
     }
 
     /// Records that a member is this person, and an adult.
+    ///
+    /// @return empty if the account has been deleted
     @Transactional
-    Member identify(CustomerId id, String person) {
-        var member = members.findLockedById(id.value()).orElseThrow(AccountDeleted::new);
+    Optional<Member> identify(CustomerId id, String person) {
+        return members.findLockedById(id.value()).map(member -> identifyLocked(member, person));
+    }
+
+    private Member identifyLocked(Member member, String person) {
         if (!member.isIdentified()) {
             var hash = secret.hmac(Purpose.IDENTITIES, person);
             boolean wasMinor = member.isKnownMinor();
@@ -64,7 +69,9 @@ class IdentifiedPeople implements RetentionPolicyProvider {
             if (wasMinor) {
                 events.publishChange(member);
             }
-            log.atInfo().addKeyValue("customerId", id).log("member identified as an adult");
+            log.atInfo()
+                    .addKeyValue("customerId", member.id())
+                    .log("member identified as an adult");
         }
         return member;
     }

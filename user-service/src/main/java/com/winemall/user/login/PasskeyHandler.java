@@ -16,6 +16,7 @@ import com.winemall.user.member.Members;
 import com.winemall.user.passkey.NewPasskey;
 import com.winemall.user.passkey.PasskeyAssertion;
 import com.winemall.user.passkey.PasskeyChallenges;
+import com.winemall.user.passkey.PasskeyRefused;
 import com.winemall.user.passkey.Passkeys;
 import com.winemall.user.passkey.Passkeys.Passkey;
 import com.winemall.user.passkey.RelyingParty;
@@ -79,7 +80,9 @@ class PasskeyHandler {
                     members.findLockedById(credential.owner().value())
                             .orElseThrow(PasskeyHandler::unknown);
             challenges.spend(answer.challenge(), LOGIN_SCOPE);
-            passkeys.use(credential, signCount);
+            if (!passkeys.use(credential, signCount)) {
+                throw new PasskeyRefused();
+            }
             return logins.loginWithPasskey(member);
         });
     }
@@ -106,7 +109,7 @@ class PasskeyHandler {
             var member = lock(id);
             challenges.spend(answer.challenge(), scopeToAdd(member, secondFactors.isOn(id)));
             requireRoom(member);
-            var passkey = passkeys.add(credential, answer.name());
+            var passkey = passkeys.add(credential, answer.name()).orElseThrow(PasskeyRefused::new);
             events.publishRequest(new PasskeyAdded(id, member.version(), passkey.createdAt()));
             SecurityLog.about(id).addKeyValue("passkeyId", passkey.id()).log("passkey added");
             return passkey;

@@ -6,12 +6,11 @@ import com.winemall.starter.jobs.RetentionPolicy;
 import com.winemall.starter.jobs.RetentionPolicyProvider;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.secret.Sha256;
-import com.winemall.starter.web.ProblemException;
-import com.winemall.user.UserProblem;
 import com.winemall.user.secret.RandomToken;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
@@ -47,8 +46,8 @@ class PendingLogins implements RetentionPolicyProvider {
         return token;
     }
 
-    /// @throws ProblemException `PROVIDER_LOGIN_FAILED`
-    <T extends Record> T take(Secret token, Class<T> step) {
+    /// @return empty if the step is unknown, expired or already taken
+    <T extends Record> Optional<T> take(Secret token, Class<T> step) {
         return jdbc.sql(
                         """
                         delete from provider_login
@@ -60,14 +59,7 @@ class PendingLogins implements RetentionPolicyProvider {
                 .param("now", utc(clock.instant()))
                 .query(String.class)
                 .optional()
-                .map(content -> JsonMapper.shared().readValue(content, step))
-                .orElseThrow(PendingLogins::notBegun);
-    }
-
-    static ProblemException notBegun() {
-        return new ProblemException(
-                UserProblem.PROVIDER_LOGIN_FAILED,
-                "This login was not started in this browser, or has expired; begin it again");
+                .map(content -> JsonMapper.shared().readValue(content, step));
     }
 
     @Override

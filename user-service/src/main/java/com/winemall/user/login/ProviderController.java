@@ -116,9 +116,11 @@ class ProviderController {
             @Valid @RequestBody ProviderCode body,
             HttpServletRequest request,
             HttpServletResponse response) {
-        var begun = pending.take(pendingToken(request), Authorization.class);
+        var begun =
+                pending.take(pendingToken(request), Authorization.class)
+                        .orElseThrow(LoginNotStartedException::new);
         if (!begun.provider().equals(id)) {
-            throw PendingLogins.notBegun();
+            throw new LoginNotStartedException();
         }
         var identity =
                 providers
@@ -226,7 +228,7 @@ class ProviderController {
     }
 
     private static Secret pendingToken(HttpServletRequest request) {
-        return SessionCookies.pending(request).orElseThrow(PendingLogins::notBegun);
+        return SessionCookies.pending(request).orElseThrow(LoginNotStartedException::new);
     }
 
     private void logIn(HttpServletRequest request, HttpServletResponse response, TokenPair tokens) {

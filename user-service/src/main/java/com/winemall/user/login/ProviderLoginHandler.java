@@ -85,9 +85,10 @@ class ProviderLoginHandler {
     /// @throws ProblemException `PROVIDER_LOGIN_FAILED` or `EMAIL_TAKEN`
     TokenPair signUp(
             Secret token, EmailAddress email, String name, Language language, boolean advertising) {
-        var identity = pending.take(token, Identity.class);
+        var identity =
+                pending.take(token, Identity.class).orElseThrow(LoginNotStartedException::new);
         if (links.memberOf(identity).isPresent()) {
-            throw PendingLogins.notBegun();
+            throw new LoginNotStartedException();
         }
         boolean confirmed = confirmedKey(identity).equals(Optional.of(email.key()));
         return link(signUp.handle(email, confirmed, name, language, advertising), identity);
@@ -95,7 +96,8 @@ class ProviderLoginHandler {
 
     /// @throws ProblemException `PROVIDER_LOGIN_FAILED` or `PASSWORD_REQUIRED`
     TokenPair link(Secret token, VerifiedPassword verified) {
-        var identity = pending.take(token, Identity.class);
+        var identity =
+                pending.take(token, Identity.class).orElseThrow(LoginNotStartedException::new);
         return link(verifier.lock(verified), identity);
     }
 

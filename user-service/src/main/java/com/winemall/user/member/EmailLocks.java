@@ -19,9 +19,9 @@ public class EmailLocks {
 
     /// Reserves the addresses of members who are about to be added.
     ///
-    /// @throws EmailTaken if one of the addresses belongs to a member
-    void claimForSignUp(List<Member> members) {
-        claim(
+    /// @return false if one of the addresses belongs to a member
+    boolean claimForSignUp(List<Member> members) {
+        return claim(
                 members,
                 members.stream().map(member -> new EmailAddress(member.email())).toList(),
                 false);
@@ -29,12 +29,12 @@ public class EmailLocks {
 
     /// Reserves an address for a locked member who is about to confirm it.
     ///
-    /// @throws EmailTaken if another member has the address, or has confirmed the same mailbox
-    public void claimForConfirmation(Member member, EmailAddress email) {
-        claim(List.of(member), List.of(email), true);
+    /// @return false if another member has the address, or has confirmed the same mailbox
+    public boolean claimForConfirmation(Member member, EmailAddress email) {
+        return claim(List.of(member), List.of(email), true);
     }
 
-    private void claim(List<Member> claimants, List<EmailAddress> emails, boolean isConfirmed) {
+    private boolean claim(List<Member> claimants, List<EmailAddress> emails, boolean isConfirmed) {
         jdbc.sql(
                         """
                         select pg_advisory_xact_lock(hashtextextended('mailbox ' || mailbox, 0))
@@ -61,8 +61,6 @@ public class EmailLocks {
                         .param("mailboxes", texts(emails, EmailAddress::mailbox))
                         .query(Boolean.class)
                         .single();
-        if (isTaken) {
-            throw new EmailTaken();
-        }
+        return !isTaken;
     }
 }

@@ -54,7 +54,9 @@ public class RegisterMembersHandler {
 
     /// @throws EmailTaken if one of the addresses belongs to a member; then none is added
     public List<Member> add(List<Member> added) {
-        emailLocks.claimForSignUp(added);
+        if (!emailLocks.claimForSignUp(added)) {
+            throw new EmailTaken();
+        }
         EmailTaken.ifRefused(() -> members.saveAllAndFlush(added));
         events.publish(
                 added.stream()

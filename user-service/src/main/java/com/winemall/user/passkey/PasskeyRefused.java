@@ -8,7 +8,7 @@ public final class PasskeyRefused extends ProblemException {
 
     private static final long serialVersionUID = 1;
 
-    PasskeyRefused() {
+    public PasskeyRefused() {
         super(UserProblem.PASSKEY_REFUSED, "Ask for a new challenge, and try again");
     }
 }

@@ -56,8 +56,8 @@ public class Passkeys {
                 .optional();
     }
 
-    /// @throws PasskeyRefused if any account has a credential with this id
-    public Passkey add(Credential credential, String name) {
+    /// @return empty if any account has a credential with this id
+    public Optional<Passkey> add(Credential credential, String name) {
         var passkey = new Passkey(ids.next(), credential.id(), name, clock.instant(), null);
         int added =
                 jdbc.sql(
@@ -75,17 +75,13 @@ public class Passkeys {
                         .param("name", name)
                         .param("now", utc(passkey.createdAt()))
                         .update();
-        if (added == 0) {
-            throw new PasskeyRefused();
-        }
-        return passkey;
+        return added == 0 ? Optional.empty() : Optional.of(passkey);
     }
 
     /// Notes a login.
     ///
-    /// @throws PasskeyRefused if the passkey was removed, or its count has changed, since it was
-    ///   read
-    public void use(Credential read, long signCount) {
+    /// @return false if the passkey was removed, or its count has changed, since it was read
+    public boolean use(Credential read, long signCount) {
         int updated =
                 jdbc.sql(
                                 """
@@ -100,9 +96,7 @@ public class Passkeys {
                         .param("count", signCount)
                         .param("now", utc(clock.instant()))
                         .update();
-        if (updated == 0) {
-            throw new PasskeyRefused();
-        }
+        return updated == 1;
     }
 
     /// @return whether the member had this passkey

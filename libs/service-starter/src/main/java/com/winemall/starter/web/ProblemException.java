@@ -6,8 +6,8 @@ import java.util.Map;
 import org.springframework.http.ProblemDetail;
 import tools.jackson.core.JacksonException;
 
-/// An exception that is rendered as problem details (RFC 9457). Use it in controllers; domain code
-/// returns rejections as values.
+/// An exception that is rendered as problem details (RFC 9457). Only code that serves requests
+/// creates one. Domain cores, repositories, Kafka listeners and jobs return rejections as values.
 public class ProblemException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
