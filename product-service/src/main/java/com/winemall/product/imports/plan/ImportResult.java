@@ -2,6 +2,7 @@ package com.winemall.product.imports.plan;
 
 import com.winemall.contracts.ProductId;
 import com.winemall.product.imports.plan.PlannedRow.Outcome;
+import com.winemall.product.imports.sheet.InvalidCell;
 import com.winemall.product.imports.sheet.RemarkedRow;
 import java.util.List;
 import java.util.Objects;
@@ -93,11 +94,4 @@ public sealed interface ImportResult {
     /// @param from the old value; absent if empty
     /// @param to the new value; absent if empty
     record ChangedCell(String field, @Nullable String from, @Nullable String to) {}
-
-    /// A problem with one cell of an imported file.
-    ///
-    /// @param row the spreadsheet row number, starting at 1
-    /// @param field the column name
-    /// @param message the problem description
-    record InvalidCell(int row, String field, String message) {}
 }

@@ -5,7 +5,6 @@ import com.winemall.product.catalogue.NewProduct;
 import com.winemall.product.catalogue.ProductField;
 import com.winemall.product.catalogue.ProductFields;
 import com.winemall.product.catalogue.ProductRows;
-import com.winemall.product.imports.plan.ImportResult.InvalidCell;
 import com.winemall.spreadsheets.CsvWriter;
 import jakarta.validation.Validator;
 import java.io.IOException;
