@@ -109,7 +109,9 @@ public class ClaimAccountHandler {
         var link = tokens.find(token, Purpose.CLAIM_ACCOUNT).orElseThrow(InvalidLinkException::new);
         var member = members.findLockedById(link.customerId()).orElseThrow(AccountDeleted::new);
         // Another request may have used the token before this one got the lock.
-        tokens.find(token, Purpose.CLAIM_ACCOUNT).orElseThrow(InvalidLinkException::new);
+        if (tokens.find(token, Purpose.CLAIM_ACCOUNT).isEmpty()) {
+            throw new InvalidLinkException();
+        }
         member.changePassword(passwordHash);
         claim(member, name, language);
         if (advertising != null) {

@@ -136,8 +136,9 @@ class ResetPasswordController {
             attempts.reset(link.email(), ClientNetwork.of(request));
             var member = members.findLockedById(link.customerId()).orElseThrow(AccountDeleted::new);
             // Another request may have used the token before this one got the lock.
-            tokens.find(body.token(), Purpose.RESET_PASSWORD)
-                    .orElseThrow(InvalidLinkException::new);
+            if (tokens.find(body.token(), Purpose.RESET_PASSWORD).isEmpty()) {
+                throw new InvalidLinkException();
+            }
             passwordChanges.change(member, hash);
             members.saveAndFlush(member);
             log.atInfo().addKeyValue("customerId", member.id()).log("password reset");
