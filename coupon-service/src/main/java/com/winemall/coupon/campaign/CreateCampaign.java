@@ -77,7 +77,7 @@ record CreateCampaign(
                 validFrom == null ? null : validFrom.truncatedTo(ChronoUnit.MICROS),
                 validUntil.truncatedTo(ChronoUnit.MICROS),
                 now,
-                null,
-                null);
+                /* closedAt= */ null,
+                /* lotteryHash= */ null);
     }
 }

@@ -53,14 +53,9 @@ public class ClaimService {
         var arrivals =
                 claims.stream()
                         .map(claim ->
-                                new Arrival(
+                                Arrival.forOneUnit(
                                         claim.customerId().value(),
                                         ids.next(),
-                                        null,
-                                        1,
-                                        false,
-                                        null,
-                                        null,
                                         claim.arrivedAt(),
                                         Lottery.WINDOW_MIN))
                         .toList();

@@ -67,7 +67,7 @@ public final class InitialSettings {
                                 .set("currency", new ShopCurrency(shop.currency()).currency())
                                 .set("withdrawalDays", law.withdrawalDays())
                                 .build(),
-                        new LegalTexts(null, null),
+                        LegalTexts.UNPUBLISHED,
                         SectionBuilder.initial(DeliveryOffer.class, binder)
                                 .set("countries", fulfilment.countries())
                                 .set("zones", List.of())

@@ -8,4 +8,7 @@ import org.jspecify.annotations.Nullable;
 /// @param terms the terms of sale; absent if never published
 /// @param privacy the privacy policy; absent if never published
 public record LegalTexts(@Nullable LegalText terms, @Nullable LegalText privacy)
-        implements Section {}
+        implements Section {
+
+    static final LegalTexts UNPUBLISHED = new LegalTexts(null, null);
+}

@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 /// @param end the end of the last day, exclusive; null for no limit
 public record DateRange(@Nullable Instant start, @Nullable Instant end) {
 
+    public static final DateRange UNBOUNDED = new DateRange(null, null);
+
     private static final int YEAR_MAX = 9999;
 
     /// @param until the last day, inclusive

@@ -16,7 +16,6 @@ import com.winemall.settings.Messages;
 import com.winemall.starter.clients.api.SaleLookup;
 import com.winemall.starter.web.ProblemException;
 import java.time.Clock;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -127,13 +126,9 @@ public class CorrectionTimer {
                 .isBefore(Objects.requireNonNullElse(sale.opensToAllAt(), sale.opensAt()))) {
             var wine = sale.titleWith(last.content().wines());
             var cancellation =
-                    new NoticeMail.Announcement(
+                    NoticeMail.Announcement.textOnly(
                             TEXTS.inAllLanguages("cancelled.subject", wine),
-                            TEXTS.inAllLanguages("cancelled.message", wine),
-                            List.of(),
-                            null,
-                            null,
-                            false);
+                            TEXTS.inAllLanguages("cancelled.message", wine));
             write(sale.id() + "/correction/end", cancellation, announced.told(last).stream());
         }
         announced.forget(sale.id());

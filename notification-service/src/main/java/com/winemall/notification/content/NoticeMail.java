@@ -77,6 +77,10 @@ public sealed interface NoticeMail extends MailContent {
             return new Announcement(subject, message, wines, sale, story, true);
         }
 
+        public static Announcement textOnly(LocalizedText subject, LocalizedText message) {
+            return new Announcement(subject, message, List.of(), null, null, false);
+        }
+
         /// @param release true for a release, false for an allocation
         /// @param opensToAllAt the general opening time; absent unless some customers can enter
         ///   earlier, at `opensAt`

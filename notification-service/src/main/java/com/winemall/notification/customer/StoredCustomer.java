@@ -46,7 +46,7 @@ record StoredCustomer(
                             var membership) ->
                     Stream.of(new StoredCustomer(id, version, email, name, locale, membership));
             case UserEvent.CustomerLeft(var id, var version, _, _) ->
-                    Stream.of(new StoredCustomer(id, version, null, null, null, NONE));
+                    Stream.of(tombstone(id, version));
             case UserEvent.CustomerBecameVip _ -> Stream.empty();
         };
     }
@@ -67,5 +67,9 @@ record StoredCustomer(
 
     boolean isMinor() {
         return Boolean.TRUE.equals(membership.minor());
+    }
+
+    private static StoredCustomer tombstone(CustomerId id, long version) {
+        return new StoredCustomer(id, version, null, null, null, NONE);
     }
 }

@@ -61,9 +61,7 @@ class TestMailController {
     @RolesAllowed("ADMIN")
     @GetMapping
     MailTest lastMail() {
-        var newest =
-                queries.list(
-                        new MailQueries.Filter(CAUSE, null, null, null), new Paging(0, 1, null));
+        var newest = queries.list(MailQueries.Filter.ofCause(CAUSE), new Paging(0, 1, null));
         var last = newest.isEmpty() ? null : newest.getFirst();
         return new MailTest(provider, last, last != null && queries.isSuppressed(last.id()));
     }

@@ -330,5 +330,9 @@ public class MailQueries {
         public static Filter of(CustomerId customer) {
             return new Filter(null, null, null, customer);
         }
+
+        public static Filter ofCause(String cause) {
+            return new Filter(cause, null, null, null);
+        }
     }
 }

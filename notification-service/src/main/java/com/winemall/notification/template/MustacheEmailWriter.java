@@ -112,12 +112,12 @@ class MustacheEmailWriter implements EmailWriter, MailTexts {
         var tree = (ObjectNode) json.readTree(content);
         SECRETS.stream().filter(tree::hasNonNull).forEach(secret -> tree.put(secret, MASK));
         MailContent masked = json.treeToValue(tree, kind.contentType());
-        return render(kind, language, masked, context(masked, name, null, null, null)).text();
+        return render(kind, language, masked, contextForStaff(masked, name)).text();
     }
 
     @Override
     public MailPreview preview(MailContent content, Language language) {
-        var context = context(content, ANY_NAME, null, null, null);
+        var context = contextForStaff(content, ANY_NAME);
         return render(content.kind(), language, content, context);
     }
 
@@ -146,6 +146,11 @@ class MustacheEmailWriter implements EmailWriter, MailTexts {
         return mail.recipient().unclaimed()
                 ? URI.create(shop + "/claim?customer=" + mail.customer())
                 : null;
+    }
+
+    /// Omits the recipient's address and personal links.
+    private Context contextForStaff(MailContent content, @Nullable String name) {
+        return context(content, name, null, null, null);
     }
 
     private Context context(

@@ -114,7 +114,7 @@ class ShopAudit {
                     changed.addAll(api.changes(since));
                     checks.addAll(api.checks(since, new IdList(suspects)));
                 } else {
-                    checks.addAll(api.checks(null, null));
+                    checks.addAll(api.checks(/* since= */ null, /* suspects= */ null));
                 }
             } catch (RestClientException e) {
                 checks.add(unanswered(service, e));

@@ -220,14 +220,12 @@ class OrderRepair implements Repair {
         private void end(OrderPlaced placed, @Nullable KnownOrder order, String message) {
             var endedBy = order == null ? null : order.reason();
             var why =
-                    new Cancellation(
-                            Objects.requireNonNullElse(endedBy, CancelReason.OPERATOR),
-                            List.of(),
-                            null,
-                            null,
-                            clock.instant(),
-                            order == null ? null : order.writtenOff(),
-                            endedBy == null ? message : null);
+                    Cancellation.of(
+                                    Objects.requireNonNullElse(endedBy, CancelReason.OPERATOR),
+                                    null,
+                                    endedBy == null ? message : null,
+                                    clock.instant())
+                            .without(order == null ? null : order.writtenOff());
             sagas.cancelPaused(placed, why, order == null ? 0 : order.sagaVersion(), operator);
             participants.endOrder(placed.orderId(), placed.customerId(), placed.lines(), message);
             sagas.compensate(placed.orderId(), operator);

@@ -89,23 +89,7 @@ public final class Decider {
 
     /// Starts the saga of a new order.
     public Decision start(OrderPlaced order, Instant now) {
-        var saga =
-                new Saga(
-                        newestVersion,
-                        order,
-                        SagaState.ORDER_PENDING,
-                        List.of(),
-                        null,
-                        null,
-                        null,
-                        null,
-                        0,
-                        null,
-                        null,
-                        null,
-                        false,
-                        order.version(),
-                        0);
+        var saga = Saga.initial(order, newestVersion);
         var definition = definitionOf(saga);
         var transition = new Transition(saga, definition, times, now);
         transition.log().add(LogEntry.Kind.PLACED);

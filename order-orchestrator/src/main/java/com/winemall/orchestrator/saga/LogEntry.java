@@ -34,6 +34,61 @@ public record LogEntry(
 
     private static final String REPUBLISHED = "restate-lost-event";
 
+    /// An entry about the saga as a whole.
+    static LogEntry ofSaga(Kind kind, Saga saga, Instant now) {
+        return ofStep(kind, saga, null, saga.cancelReason(), null, now);
+    }
+
+    static LogEntry ofEvent(Saga saga, @Nullable CancelReason reason, Message event, Instant now) {
+        return ofStep(Kind.ORDER, saga, null, reason, event, now);
+    }
+
+    static LogEntry ofCommand(Saga saga, Saga.Pending command, Instant now) {
+        var kind = command.attempts() == 1 ? Kind.COMMAND : Kind.RESENT;
+        return ofStep(kind, saga, command, null, null, now);
+    }
+
+    static LogEntry ofReply(Saga saga, Saga.@Nullable Pending command, Message reply, Instant now) {
+        return ofStep(Kind.REPLY, saga, command, saga.cancelReason(), reply, now);
+    }
+
+    static LogEntry ofOperator(
+            Saga saga, @Nullable CancelReason reason, String note, String actor, Instant now) {
+        return new LogEntry(
+                Kind.OPERATOR,
+                saga.state(),
+                null,
+                null,
+                null,
+                null,
+                reason,
+                note,
+                actor,
+                null,
+                now);
+    }
+
+    private static LogEntry ofStep(
+            Kind kind,
+            Saga saga,
+            Saga.@Nullable Pending command,
+            @Nullable CancelReason reason,
+            @Nullable Message message,
+            Instant now) {
+        return new LogEntry(
+                kind,
+                saga.state(),
+                command == null ? null : command.step(),
+                command == null ? null : command.direction(),
+                command == null ? null : command.commandId(),
+                command == null ? null : command.attempts(),
+                reason,
+                /* note= */ null,
+                /* actor= */ null,
+                message,
+                now);
+    }
+
     /// An entry about a message that changes nothing in the saga.
     static LogEntry of(
             Kind kind,

@@ -51,6 +51,66 @@ public record Saga(
         startedSteps = List.copyOf(startedSteps);
     }
 
+    /// The saga of a new order, before its first step.
+    static Saga initial(OrderPlaced order, int definitionVersion) {
+        return new Saga(
+                definitionVersion,
+                order,
+                SagaState.ORDER_PENDING,
+                /* startedSteps= */ List.of(),
+                /* pending= */ null,
+                /* dueAt= */ null,
+                /* answered= */ null,
+                /* reservation= */ null,
+                /* discount= */ 0,
+                /* couponMinimum= */ null,
+                /* paymentDueAt= */ null,
+                /* cancellation= */ null,
+                /* paused= */ false,
+                order.version(),
+                /* version= */ 0);
+    }
+
+    /// Pauses the saga with these steps started, and discards its pending command and cancellation.
+    Saga resetForRepair(List<String> steps, long newVersion) {
+        return new Saga(
+                definitionVersion,
+                order,
+                state,
+                steps,
+                /* pending= */ null,
+                /* dueAt= */ null,
+                /* answered= */ null,
+                reservation,
+                discount,
+                couponMinimum,
+                paymentDueAt,
+                /* cancellation= */ null,
+                /* paused= */ true,
+                orderVersion,
+                newVersion);
+    }
+
+    /// Ends a [reset][#resetForRepair] saga as paid. The fallbacks apply if it has no prices yet.
+    Saga repairedAsPaid(Reservation fallback, long fallbackDiscount) {
+        return new Saga(
+                definitionVersion,
+                order,
+                SagaState.ORDER_PAID,
+                startedSteps,
+                pending,
+                dueAt,
+                answered,
+                reservation == null ? fallback : reservation,
+                paymentDueAt == null ? fallbackDiscount : discount,
+                couponMinimum,
+                paymentDueAt,
+                cancellation,
+                /* paused= */ false,
+                orderVersion,
+                version);
+    }
+
     public OrderId orderId() {
         return order.orderId();
     }
@@ -151,12 +211,24 @@ public record Saga(
             shortages = List.copyOf(shortages);
         }
 
-        static Cancellation of(
+        static Cancellation of(CancelReason reason, Instant at) {
+            return ofRejection(reason, List.of(), null, at);
+        }
+
+        static Cancellation ofRejection(
+                CancelReason reason,
+                List<Shortage> shortages,
+                @Nullable CouponProblem couponProblem,
+                Instant at) {
+            return new Cancellation(reason, shortages, couponProblem, null, at, null, null);
+        }
+
+        public static Cancellation of(
                 CancelReason reason, @Nullable String note, @Nullable String message, Instant at) {
             return new Cancellation(reason, List.of(), null, note, at, null, message);
         }
 
-        Cancellation without(@Nullable List<OrderLine> units) {
+        public Cancellation without(@Nullable List<OrderLine> units) {
             return new Cancellation(reason, shortages, couponProblem, note, at, units, message);
         }
     }

@@ -57,38 +57,10 @@ public class SagaRepairHandler {
             long seenVersion,
             String actor) {
         var now = clock.instant();
-        var before = findOrStart(order, now);
-        var reservation = before.reservation();
         var saga =
-                new Saga(
-                        before.definitionVersion(),
-                        before.order(),
-                        SagaState.ORDER_PAID,
-                        allSteps(before),
-                        null,
-                        null,
-                        null,
-                        reservation == null ? new Reservation(lines, now, false) : reservation,
-                        before.paymentDueAt() == null ? discount : before.discount(),
-                        before.couponMinimum(),
-                        before.paymentDueAt(),
-                        null,
-                        false,
-                        before.orderVersion(),
-                        nextVersion(before, seenVersion));
-        var entry =
-                new LogEntry(
-                        LogEntry.Kind.OPERATOR,
-                        saga.state(),
-                        null,
-                        null,
-                        null,
-                        null,
-                        null,
-                        "REPAIR: " + NOTE,
-                        actor,
-                        null,
-                        now);
+                reset(findOrStart(order, now), seenVersion)
+                        .repairedAsPaid(new Reservation(lines, now, false), discount);
+        var entry = LogEntry.ofOperator(saga, null, "REPAIR: " + NOTE, actor, now);
         store(saga, List.of(entry), now);
     }
 
@@ -101,24 +73,7 @@ public class SagaRepairHandler {
     /// @param seenVersion the version of the last outcome that the order applied
     public void cancelPaused(OrderPlaced order, Cancellation why, long seenVersion, String actor) {
         var now = clock.instant();
-        var before = findOrStart(order, now);
-        var paused =
-                new Saga(
-                        before.definitionVersion(),
-                        before.order(),
-                        before.state(),
-                        allSteps(before),
-                        null,
-                        null,
-                        null,
-                        before.reservation(),
-                        before.discount(),
-                        before.couponMinimum(),
-                        before.paymentDueAt(),
-                        null,
-                        true,
-                        before.orderVersion(),
-                        nextVersion(before, seenVersion));
+        var paused = reset(findOrStart(order, now), seenVersion);
         var transition = new Transition(paused, decider.definitionOf(paused), times, now);
         transition
                 .log()
@@ -153,8 +108,9 @@ public class SagaRepairHandler {
                 .toList();
     }
 
-    private static long nextVersion(Saga saga, long seenVersion) {
-        return Math.max(saga.version(), seenVersion) + LOST_VERSIONS_MAX;
+    private Saga reset(Saga saga, long seenVersion) {
+        long version = Math.max(saga.version(), seenVersion) + LOST_VERSIONS_MAX;
+        return saga.resetForRepair(allSteps(saga), version);
     }
 
     private void store(Saga saga, List<LogEntry> log, Instant now) {

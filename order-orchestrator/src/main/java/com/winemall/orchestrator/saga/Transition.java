@@ -127,7 +127,7 @@ final class Transition {
             List<Shortage> shortages,
             @Nullable CouponProblem couponProblem) {
         stepEnded(answered(reply, Direction.FORWARD).name());
-        cancel(new Cancellation(reason, shortages, couponProblem, null, now, null, null));
+        cancel(Cancellation.ofRejection(reason, shortages, couponProblem, now));
     }
 
     void compensated(SagaReply reply) {
@@ -267,7 +267,7 @@ final class Transition {
     }
 
     void cancel(CancelReason reason) {
-        cancel(Cancellation.of(reason, null, null, now));
+        cancel(Cancellation.of(reason, now));
     }
 
     /// Compensates the started steps in reverse order. An unresponsive participant goes last, so

@@ -1,7 +1,6 @@
 package com.winemall.orchestrator.saga;
 
 import com.winemall.contracts.CancelReason;
-import com.winemall.contracts.Message;
 import com.winemall.contracts.order.OrderEvent;
 import com.winemall.contracts.order.OrderEvent.OrderCancelRequested;
 import com.winemall.contracts.reply.SagaReply;
@@ -29,53 +28,30 @@ final class TransitionLog {
     }
 
     void add(LogEntry.Kind kind) {
-        add(kind, null, Saga::cancelReason, null, null, null);
+        entries.add(saga -> LogEntry.ofSaga(kind, saga, now));
     }
 
     void add(OrderEvent event) {
         var reason = event instanceof OrderCancelRequested request ? request.reason() : null;
-        add(LogEntry.Kind.ORDER, null, _ -> reason, null, null, event);
+        entries.add(saga -> LogEntry.ofEvent(saga, reason, event, now));
     }
 
     void add(OperatorRequest request) {
         var reason = request.action() == OperatorAction.CANCEL ? CancelReason.OPERATOR : null;
         var note = request.action() + ": " + request.reason();
-        add(LogEntry.Kind.OPERATOR, null, _ -> reason, note, request.actor(), null);
+        entries.add(saga -> LogEntry.ofOperator(saga, reason, note, request.actor(), now));
     }
 
     void add(Pending command) {
-        var kind = command.attempts() == 1 ? LogEntry.Kind.COMMAND : LogEntry.Kind.RESENT;
-        add(kind, command, _ -> null, null, null, null);
+        entries.add(saga -> LogEntry.ofCommand(saga, command, now));
     }
 
     void add(SagaReply reply, @Nullable Pending command) {
-        add(LogEntry.Kind.REPLY, command, Saga::cancelReason, null, null, reply);
+        entries.add(saga -> LogEntry.ofReply(saga, command, reply, now));
     }
 
     void addStale(SagaReply reply) {
         entries.add(saga ->
                 LogEntry.of(LogEntry.Kind.STALE_REPLY, saga, null, reply.commandId(), reply, now));
-    }
-
-    private void add(
-            LogEntry.Kind kind,
-            @Nullable Pending command,
-            Function<Saga, @Nullable CancelReason> reason,
-            @Nullable String note,
-            @Nullable String actor,
-            @Nullable Message message) {
-        entries.add(saga ->
-                new LogEntry(
-                        kind,
-                        saga.state(),
-                        command == null ? null : command.step(),
-                        command == null ? null : command.direction(),
-                        command == null ? null : command.commandId(),
-                        command == null ? null : command.attempts(),
-                        reason.apply(saga),
-                        note,
-                        actor,
-                        message,
-                        now));
     }
 }

@@ -181,15 +181,13 @@ class InvoiceIssuer {
         if (state.address() != null) {
             buyer = state.address().address().buyer();
         } else if (delivery.address() != null && delivery.name() != null) {
-            buyer = new Invoice.Buyer(delivery.name(), null, delivery.address(), null, null);
+            buyer = Invoice.Buyer.consumer(delivery.name(), delivery.address());
         } else {
             var name =
                     addressee == null
                             ? TEXTS.get(language, "invoice.unknownBuyer")
                             : addressee.name();
-            buyer =
-                    earlier.map(Invoice::buyer)
-                            .orElse(new Invoice.Buyer(name, null, null, null, null));
+            buyer = earlier.map(Invoice::buyer).orElse(Invoice.Buyer.consumer(name, null));
         }
         return new InvoicedOrder(
                 state.bookings(),

@@ -41,12 +41,10 @@ class CouponEventListener extends BatchListener<CouponEvent> {
         var id = event.campaignId().value();
         var frame =
                 switch (event) {
-                    case CouponAssigned it ->
-                            new Frame(Kind.COUPON, id, "ASSIGNED", null, null, it.at());
+                    case CouponAssigned it -> Frame.ofStatus(Kind.COUPON, id, "ASSIGNED", it.at());
                     case CouponWaitlisted it ->
                             new Frame(Kind.QUEUE, id, "WAITING", null, it.position(), it.at());
-                    case CouponWaitlistLeft it ->
-                            new Frame(Kind.QUEUE, id, "LEFT", null, null, it.at());
+                    case CouponWaitlistLeft it -> Frame.ofStatus(Kind.QUEUE, id, "LEFT", it.at());
                 };
         return new CustomerUpdate(event.customerId(), event.version(), frame);
     }

@@ -32,6 +32,10 @@ public record Frame(
         this(type, id, status, reason, position, at, null);
     }
 
+    static Frame ofStatus(Kind type, UUID id, String status, Instant at) {
+        return new Frame(type, id, status, null, null, at);
+    }
+
     public enum Kind {
         @JsonProperty("order")
         ORDER,

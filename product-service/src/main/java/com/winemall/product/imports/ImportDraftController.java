@@ -146,9 +146,7 @@ class ImportDraftController {
             @Nullable Boolean publish) {
 
         Map<String, String> cells() {
-            var cells =
-                    new ImportOptions(producer, type, country, bottleMl, price, null, null, null)
-                            .cells();
+            var cells = ImportOptions.ofWine(producer, type, country, bottleMl, price).cells();
             cells.put("name", Objects.toString(name, "").strip());
             cells.put("vintage", Objects.toString(vintage, ""));
             cells.put("packSize", Objects.toString(packSize, ""));

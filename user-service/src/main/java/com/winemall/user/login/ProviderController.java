@@ -129,7 +129,7 @@ class ProviderController {
         var tokens = handler.login(identity);
         if (tokens.isPresent()) {
             logIn(request, response, tokens.get());
-            return new ProviderLogin(Outcome.LOGGED_IN, null, null);
+            return ProviderLogin.LOGGED_IN;
         }
         SessionCookies.setPending(request, response, pending.keep(identity));
         return new ProviderLogin(
@@ -267,7 +267,10 @@ class ProviderController {
     ///   linked, or `UNKNOWN`
     /// @param name the name from the provider, to prefill the next form
     /// @param email the email address from the provider, to prefill the next form
-    record ProviderLogin(Outcome outcome, @Nullable String name, @Nullable String email) {}
+    record ProviderLogin(Outcome outcome, @Nullable String name, @Nullable String email) {
+
+        static final ProviderLogin LOGGED_IN = new ProviderLogin(Outcome.LOGGED_IN, null, null);
+    }
 
     enum Outcome {
         LOGGED_IN,

@@ -25,4 +25,9 @@ public record EntryDecided(
     public String key() {
         return saleId.toString();
     }
+
+    public static EntryDecided withoutOrder(
+            SaleId saleId, CustomerId customerId, String outcome, Instant decidedAt) {
+        return new EntryDecided(saleId, customerId, outcome, null, null, decidedAt);
+    }
 }

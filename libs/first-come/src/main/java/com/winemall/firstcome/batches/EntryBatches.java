@@ -270,7 +270,7 @@ public class EntryBatches {
                         ? stored
                         : json.writeValueAsString(response.getBody());
         var headers = response.getHeaders().toSingleValueMap();
-        return new Reply(new Response(response.getStatusCode().value(), headers, body), null, null);
+        return Reply.of(new Response(response.getStatusCode().value(), headers, body));
     }
 
     private static ProblemException problemOf(RuntimeException failure, String poolId) {
@@ -356,6 +356,10 @@ public class EntryBatches {
 
         /// A placeholder for the reply of an entry whose commit is in progress.
         static final Reply PENDING = new Reply(null, null, null);
+
+        static Reply of(Response response) {
+            return new Reply(response, null, null);
+        }
     }
 
     /// The response for the customer.

@@ -58,6 +58,12 @@ public record Arrival(
                 person, other, request, lines, minimum, acceptsFewer, ticket, at, lotteryWindow);
     }
 
+    /// An arrival with no idempotency key, ticket or wave.
+    public static Arrival forOneUnit(
+            UUID person, UUID reference, @Nullable Instant at, Duration lotteryWindow) {
+        return new Arrival(person, reference, null, 1, false, null, null, at, lotteryWindow);
+    }
+
     /// @param item the item's position in the pool
     /// @param quantity the requested units; 0 if the person does not ask for this item
     /// @param size how much one unit counts towards the minimum

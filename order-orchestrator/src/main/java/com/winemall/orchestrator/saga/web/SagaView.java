@@ -8,6 +8,7 @@ import com.winemall.contracts.CouponProblem;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.OrderId;
+import com.winemall.contracts.OrderLine;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.Shortage;
 import com.winemall.contracts.Titled;
@@ -118,15 +119,16 @@ record SagaView(
         static List<LineView> of(Saga saga) {
             var reservation = saga.reservation();
             return reservation == null
-                    ? saga.order().lines().stream()
-                            .map(line ->
-                                    new LineView(line.productId(), line.quantity(), null, null))
-                            .toList()
+                    ? saga.order().lines().stream().map(LineView::untitled).toList()
                     : reservation.lines().stream()
                             .map(line ->
                                     new LineView(
                                             line.productId(), line.quantity(), line.title(), null))
                             .toList();
+        }
+
+        private static LineView untitled(OrderLine line) {
+            return new LineView(line.productId(), line.quantity(), null, null);
         }
     }
 

@@ -113,8 +113,7 @@ class SalesReportController {
                     from == null ? "from" : "until",
                     "must be given; only with eventId may both days be left out");
         }
-        return new SalesReports.Scope(
-                null, null, sale, movements.ledger(new DateRange(null, null), id));
+        return SalesReports.Scope.wholeSale(sale, movements.ledger(DateRange.UNBOUNDED, id));
     }
 
     /// The sales report filters.

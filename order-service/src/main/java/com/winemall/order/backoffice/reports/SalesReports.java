@@ -147,5 +147,10 @@ class SalesReports {
             @Nullable LocalDate from,
             @Nullable LocalDate until,
             @Nullable ReportedSale sale,
-            Ledger ledger) {}
+            Ledger ledger) {
+
+        static Scope wholeSale(ReportedSale sale, Ledger ledger) {
+            return new Scope(null, null, sale, ledger);
+        }
+    }
 }

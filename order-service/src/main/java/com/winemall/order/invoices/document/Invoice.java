@@ -115,7 +115,12 @@ public record Invoice(
             @Nullable String company,
             @Nullable Address address,
             @Nullable String businessNumber,
-            @Nullable String vatNumber) {}
+            @Nullable String vatNumber) {
+
+        public static Buyer consumer(String name, @Nullable Address address) {
+            return new Buyer(name, null, address, null, null);
+        }
+    }
 
     /// @param postalCode the postal code; null or empty in countries without postal codes
     /// @param town the town, or null where it is part of the first line, as in Korea

@@ -103,7 +103,7 @@ class CancellationController {
             @PathVariable UUID id,
             @Valid @RequestBody(required = false) @Nullable Cancellation body) {
         if (body == null || body.lines() == null) {
-            return cancelAll(caller, id, body == null ? new Cancellation(null, null, null) : body);
+            return cancelAll(caller, id, body == null ? Cancellation.EMPTY : body);
         }
         // The wait happens before the transaction, which would otherwise keep the order locked
         // during it.
@@ -169,6 +169,8 @@ class CancellationController {
             @Nullable @Size(min = 1, max = Order.LINES_MAX)
                     List<@NotNull @Valid RequestedLine> lines)
             implements StrictBody {
+
+        static final Cancellation EMPTY = new Cancellation(null, null, null);
 
         Cancellation {
             message = message == null || message.isBlank() ? null : message.strip();

@@ -188,7 +188,8 @@ class ProviderLedger implements Comparison {
             // ledger.
             ours.keySet()
                     .forEach(order ->
-                            confirm(order, null, null).ifPresent(it -> found.put(order, it)));
+                            confirm(order, /* reference= */ null, /* entry= */ null)
+                                    .ifPresent(it -> found.put(order, it)));
         }
         return found;
     }

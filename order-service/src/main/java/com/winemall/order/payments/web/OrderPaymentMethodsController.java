@@ -92,7 +92,7 @@ class OrderPaymentMethodsController {
         var shop = settings.get();
         var account = shop.paymentMethods().account();
         if (account == null || !(isByTransfer || ways.contains(PaymentMethod.TRANSFER))) {
-            return new OrderPaymentMethods(withTimes, null, null, null);
+            return OrderPaymentMethods.withoutTransfer(withTimes);
         }
         var transfer = new TransferInstructions(account, shop.currency(), order.id());
         return new OrderPaymentMethods(
@@ -134,7 +134,12 @@ class OrderPaymentMethodsController {
             List<OrderPaymentMethod> ways,
             @Nullable BankAccount account,
             @Nullable String reference,
-            @Nullable PaymentQrCode qrCode) {}
+            @Nullable PaymentQrCode qrCode) {
+
+        static OrderPaymentMethods withoutTransfer(List<OrderPaymentMethod> ways) {
+            return new OrderPaymentMethods(ways, null, null, null);
+        }
+    }
 
     /// An EPC QR code for a bank transfer.
     ///

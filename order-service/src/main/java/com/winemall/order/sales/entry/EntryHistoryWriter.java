@@ -51,7 +51,7 @@ class EntryHistoryWriter extends Worker {
 
     /// Queues a result without blocking. If the queue is full, the result is dropped.
     void add(SaleId release, CustomerId customer, EntryOutcome outcome, Instant at) {
-        if (!queue.offer(new EntryDecided(release, customer, outcome.name(), null, null, at))) {
+        if (!queue.offer(EntryDecided.withoutOrder(release, customer, outcome.name(), at))) {
             overflowed.increment();
         }
     }

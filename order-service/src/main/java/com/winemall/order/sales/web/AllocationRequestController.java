@@ -145,7 +145,7 @@ class AllocationRequestController {
         holidays.requireOpen();
         var sale = KnownSales.itemOf(known.offer(id), productId);
         actions.of(sale).request(sale, caller, body.quantity());
-        return new OwnRequest(body.quantity(), null, null);
+        return OwnRequest.pending(body.quantity());
     }
 
     /// @param id the sale ID

@@ -102,21 +102,13 @@ class BallotActions implements CustomerActions {
                         .max(Comparator.comparing(OrderId::value));
         var withoutOrder =
                 progress.hasBeenDrawn() ? EntryView.Outcome.WAITING : EntryView.Outcome.IN_LOTTERY;
-        var exclusion = entry.exclusion();
-        return new EntryView(
+        return EntryView.inBallot(
                 newest.isPresent() ? EntryView.Outcome.ADMITTED : withoutOrder,
                 newest.orElse(null),
-                null,
-                null,
-                null,
-                null,
-                null,
-                BallotTerms.of(offer).drawAt(),
-                receipts.ofEntry(offer, entry),
+                entry,
                 items,
-                entry.acceptsFewer(),
-                exclusion == null ? null : Boolean.TRUE,
-                exclusion == null ? null : exclusion.reason());
+                BallotTerms.of(offer).drawAt(),
+                receipts.ofEntry(offer, entry));
     }
 
     private static EntryItem item(Sale item, int units, List<BallotLot> lots) {
@@ -143,7 +135,7 @@ class BallotActions implements CustomerActions {
 
     @Override
     public OwnRequest requestOf(Sale ballot, Caller caller) {
-        return new OwnRequest(0, null, null);
+        return OwnRequest.NONE;
     }
 
     @Override

@@ -33,5 +33,12 @@ interface CustomerActions {
     /// @param granted the number of units granted, if any
     /// @param orderId the ID of the most recent order placed for the request
     @Schema(name = "OwnWish")
-    record OwnRequest(int quantity, @Nullable Integer granted, @Nullable OrderId orderId) {}
+    record OwnRequest(int quantity, @Nullable Integer granted, @Nullable OrderId orderId) {
+
+        static final OwnRequest NONE = pending(0);
+
+        static OwnRequest pending(int quantity) {
+            return new OwnRequest(quantity, null, null);
+        }
+    }
 }

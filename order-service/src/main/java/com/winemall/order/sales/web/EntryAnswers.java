@@ -120,13 +120,10 @@ class EntryAnswers {
             var position = positions.get(sale.item().position());
             if (quantity > 0 || position != null) {
                 items.add(
-                        new EntryItem(
+                        EntryItem.inRelease(
                                 sale.plan().productId(),
                                 quantity,
                                 position,
-                                null,
-                                null,
-                                null,
                                 quantity > 0 ? order : null));
             }
         }

@@ -3,6 +3,8 @@ package com.winemall.order.sales.web;
 import com.winemall.contracts.OrderId;
 import com.winemall.contracts.ProductId;
 import com.winemall.order.sales.core.allocation.AllocationOrder;
+import com.winemall.order.sales.core.AllocationOrder;
+import com.winemall.order.sales.core.BallotEntry;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -61,6 +63,11 @@ record EntryView(
 
         static EntryItem of(ProductId wine, int quantity, @Nullable OrderId orderId) {
             return new EntryItem(wine, quantity, null, null, null, null, orderId);
+        }
+
+        static EntryItem inRelease(
+                ProductId wine, int quantity, @Nullable Long position, @Nullable OrderId orderId) {
+            return new EntryItem(wine, quantity, position, null, null, null, orderId);
         }
     }
 
@@ -159,6 +166,30 @@ record EntryView(
                 null,
                 null,
                 null);
+    }
+
+    static EntryView inBallot(
+            Outcome outcome,
+            @Nullable OrderId orderId,
+            BallotEntry entry,
+            List<EntryItem> items,
+            Instant drawAt,
+            String lotReceipt) {
+        var exclusion = entry.exclusion();
+        return new EntryView(
+                outcome,
+                orderId,
+                null,
+                null,
+                null,
+                null,
+                null,
+                drawAt,
+                lotReceipt,
+                items,
+                entry.acceptsFewer(),
+                exclusion == null ? null : Boolean.TRUE,
+                exclusion == null ? null : exclusion.reason());
     }
 
     static EntryView inLottery(Instant drawAt, String lotReceipt) {

@@ -85,7 +85,7 @@ class ReleaseActions implements CustomerActions {
         return requests.find(release.id(), caller.id())
                 .map(request ->
                         new OwnRequest(request.quantity(), request.granted(), request.orderId()))
-                .orElse(new OwnRequest(0, null, null));
+                .orElse(OwnRequest.NONE);
     }
 
     @Override
@@ -96,14 +96,8 @@ class ReleaseActions implements CustomerActions {
                     "Only customers who have an order of the event can request more");
         }
         if (!requests.put(
-                new AllocationRequest(
-                        ids.next(),
-                        release.id(),
-                        caller.id(),
-                        quantity,
-                        clock.instant(),
-                        null,
-                        null))) {
+                AllocationRequest.pending(
+                        ids.next(), release.id(), caller.id(), quantity, clock.instant()))) {
             throw new ProblemException(
                     SaleProblem.WISH_GRANTED, "An event has one request per customer");
         }

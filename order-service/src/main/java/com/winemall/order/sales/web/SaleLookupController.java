@@ -188,7 +188,7 @@ class SaleLookupController implements SaleLookupApi {
             openings.add(new Opening(tier.grade(), tier.groupId(), at, isBlocked(sale, at)));
         }
         return openings.isEmpty()
-                ? List.of(new Opening(null, null, sale.opensAt(), isBlocked(sale, sale.opensAt())))
+                ? List.of(Opening.toEveryone(sale.opensAt(), isBlocked(sale, sale.opensAt())))
                 : openings;
     }
 

@@ -54,4 +54,13 @@ public record ImportOptions(
         cells.values().removeIf(String::isEmpty);
         return cells;
     }
+
+    static ImportOptions ofWine(
+            @Nullable String producer,
+            @Nullable WineType type,
+            @Nullable String country,
+            @Nullable Integer bottleMl,
+            @Nullable Long price) {
+        return new ImportOptions(producer, type, country, bottleMl, price, null, null, null);
+    }
 }

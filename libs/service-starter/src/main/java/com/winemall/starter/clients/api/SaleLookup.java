@@ -101,5 +101,9 @@ public record SaleLookup(
             return (grade == null || grade == customer)
                     && (groupId == null || groups.contains(groupId));
         }
+
+        public static Opening toEveryone(Instant at, boolean blocked) {
+            return new Opening(null, null, at, blocked);
+        }
     }
 }

@@ -19,6 +19,15 @@ public record AllocationLogEntry(
         @Nullable String requestKey,
         @Nullable String staff) {
 
+    public static AllocationLogEntry withoutOrder(
+            Instant at,
+            Action action,
+            @Nullable CustomerId customerId,
+            int quantity,
+            @Nullable String staff) {
+        return new AllocationLogEntry(at, action, customerId, quantity, null, null, staff);
+    }
+
     public enum Action {
         ALLOTTED,
         /// A customer was put on the list, or got another quantity.

@@ -24,4 +24,9 @@ public record AllocationRequest(
     public AllocationRequest granted(int units, OrderId order) {
         return new AllocationRequest(id, eventId, customerId, quantity, requestedAt, units, order);
     }
+
+    public static AllocationRequest pending(
+            UUID id, SaleId eventId, CustomerId customerId, int quantity, Instant requestedAt) {
+        return new AllocationRequest(id, eventId, customerId, quantity, requestedAt, null, null);
+    }
 }

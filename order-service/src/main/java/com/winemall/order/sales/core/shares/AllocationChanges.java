@@ -43,8 +43,8 @@ public record AllocationChanges(
             Action action, @Nullable CustomerId customer, int quantity, @Nullable String staff) {
         effects.log()
                 .add(
-                        new AllocationLogEntry(
-                                context.now(), action, customer, quantity, null, null, staff));
+                        AllocationLogEntry.withoutOrder(
+                                context.now(), action, customer, quantity, staff));
     }
 
     /// Places an order of one wine for a customer who may be away.
