@@ -4,10 +4,10 @@ import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.SaleId;
 import com.winemall.notification.content.NoticeMail;
 import com.winemall.notification.content.NoticeMail.Announcement.AnnouncedSale;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 import tools.jackson.databind.json.JsonMapper;
@@ -39,9 +39,7 @@ class AnnouncedSales {
 
     List<Listed> all() {
         return jdbc.sql("select id, moves from announced_sale")
-                .query((row, _) ->
-                        new Listed(
-                                new SaleId(row.getObject("id", UUID.class)), row.getInt("moves")))
+                .query(RecordMapper.of(Listed.class))
                 .list();
     }
 
@@ -49,12 +47,7 @@ class AnnouncedSales {
         return jdbc.sql(
                         "select content, moves, checked from announced_sale where id = :id for update")
                 .param("id", sale.value())
-                .query((row, _) ->
-                        new Followed(
-                                JSON.readValue(
-                                        row.getString("content"), NoticeMail.Announcement.class),
-                                row.getInt("moves"),
-                                row.getBoolean("checked")))
+                .query(RecordMapper.of(Followed.class))
                 .optional();
     }
 
@@ -81,7 +74,7 @@ class AnnouncedSales {
     List<Told> told(Followed followed) {
         return jdbc.sql(
                         """
-                        select distinct on (customer_id) customer_id, facts ->> 'sale' as sale
+                        select distinct on (customer_id) customer_id as customer, facts -> 'sale' as sale
                         from mail
                         where cause = any(array(
                                   select id || '/announcement' from announcement
@@ -94,10 +87,7 @@ class AnnouncedSales {
                         """)
                 .param("id", followed.sale().id().toString())
                 .param("moves", followed.moves())
-                .query((row, _) ->
-                        new Told(
-                                new CustomerId(row.getObject("customer_id", UUID.class)),
-                                JSON.readValue(row.getString("sale"), AnnouncedSale.class)))
+                .query(RecordMapper.of(Told.class))
                 .list();
     }
 

@@ -1,9 +1,6 @@
 package com.winemall.notification.bounce;
 
-import static com.winemall.starter.database.jdbc.SqlTimes.utc;
-
 import com.winemall.notification.NotificationProblem;
-import com.winemall.notification.mail.MailId;
 import com.winemall.starter.web.Caller;
 import com.winemall.starter.web.CommonProblem;
 import com.winemall.starter.web.PageOf;
@@ -16,14 +13,10 @@ import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.Size;
-import java.time.Clock;
-import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.jdbc.core.SimplePropertyRowMapper;
-import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -40,24 +33,10 @@ class SuppressionController {
 
     private static final Logger log = LoggerFactory.getLogger(SuppressionController.class);
 
-    private static final String SELECT =
-            """
-            select id, address, cause, detail, mail_id as notification_id, since, lifted_at, lifted_by, lifted_reason
-            from mail_suppression
-            """;
+    private final SuppressionRepository suppressions;
 
-    private static final String FILTER =
-            """
-            where (:address::text is null or address = lower(:address))
-              and (:inForce::boolean is null or (lifted_at is null) = :inForce)
-            """;
-
-    private final JdbcClient jdbc;
-    private final Clock clock;
-
-    SuppressionController(JdbcClient jdbc, Clock clock) {
-        this.jdbc = jdbc;
-        this.clock = clock;
+    SuppressionController(SuppressionRepository suppressions) {
+        this.suppressions = suppressions;
     }
 
     /// The newest first.
@@ -76,28 +55,7 @@ class SuppressionController {
             @RequestParam(required = false) @Nullable String address,
             @RequestParam(required = false) @Nullable Boolean inForce,
             @Valid Paging paging) {
-        var content =
-                jdbc.sql(
-                                SELECT
-                                        + FILTER
-                                        + """
-                                        and (:after::uuid is null or id < :after::uuid)
-                                        order by id desc limit :size offset :offset
-                                        """)
-                        .param("after", paging.after())
-                        .param("address", address)
-                        .param("inForce", inForce)
-                        .param("size", paging.size())
-                        .param("offset", paging.offset())
-                        .query(new SimplePropertyRowMapper<>(Suppression.class))
-                        .list();
-        long total =
-                jdbc.sql("select count(*) from mail_suppression " + FILTER)
-                        .param("address", address)
-                        .param("inForce", inForce)
-                        .query(Long.class)
-                        .single();
-        return PageOf.of(content, paging, total);
+        return suppressions.list(address, inForce, paging);
     }
 
     /// Lifting does not send the mails that were suppressed before. An operator can resend them.
@@ -114,27 +72,14 @@ class SuppressionController {
     @ProblemCodes({"404 NOT_FOUND", "409 ALREADY_LIFTED"})
     @PostMapping("/{id}/lift")
     Suppression lift(@PathVariable UUID id, Caller caller, @Valid @RequestBody Reason body) {
-        int lifted =
-                jdbc.sql(
-                                """
-                                update mail_suppression
-                                set lifted_at = :now, lifted_by = :by, lifted_reason = :reason
-                                where id = :id and lifted_at is null
-                                """)
-                        .param("id", id)
-                        .param("now", utc(clock.instant()))
-                        .param("by", caller.nameAndId())
-                        .param("reason", body.reason())
-                        .update();
+        boolean lifted = suppressions.lift(id, caller.nameAndId(), body.reason());
         var suppression =
-                jdbc.sql(SELECT + "where id = :id")
-                        .param("id", id)
-                        .query(Suppression.class)
-                        .optional()
+                suppressions
+                        .find(id)
                         .orElseThrow(() ->
                                 new ProblemException(
                                         CommonProblem.NOT_FOUND, "There is no suppression " + id));
-        if (lifted == 0) {
+        if (!lifted) {
             throw new ProblemException(
                     NotificationProblem.ALREADY_LIFTED, "Mails are sent to the address again");
         }
@@ -147,31 +92,4 @@ class SuppressionController {
     /// @param reason why the suppression is lifted
     @Schema(name = "Lift")
     record Reason(@NotBlank @Size(max = 500) String reason) {}
-
-    /// An entry in the email suppression list.
-    ///
-    /// @param id the suppression ID
-    /// @param address the suppressed email address
-    /// @param cause why the address was suppressed
-    /// @param detail the details reported by the email provider
-    /// @param notificationId the ID of the bounced email, if SES reported it
-    /// @param since when the suppression began
-    /// @param liftedAt when the suppression was lifted; absent while it is active
-    /// @param liftedBy the staff member who lifted it
-    /// @param liftedReason why it was lifted
-    record Suppression(
-            UUID id,
-            String address,
-            Cause cause,
-            String detail,
-            @Nullable MailId notificationId,
-            Instant since,
-            @Nullable Instant liftedAt,
-            @Nullable String liftedBy,
-            @Nullable String liftedReason) {}
-
-    enum Cause {
-        BOUNCE,
-        COMPLAINT
-    }
 }

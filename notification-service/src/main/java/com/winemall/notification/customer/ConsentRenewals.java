@@ -8,11 +8,11 @@ import com.winemall.notification.content.AccountMail;
 import com.winemall.notification.mail.Addressee;
 import com.winemall.notification.mail.Mail;
 import com.winemall.notification.mail.Mails;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.UUID;
-import org.springframework.jdbc.core.SimplePropertyRowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
@@ -67,7 +67,7 @@ public class ConsentRenewals {
                                 """)
                         .param("now", utc(now))
                         .param("max", MAILS_PER_RUN)
-                        .query(new SimplePropertyRowMapper<>(Due.class))
+                        .query(RecordMapper.of(Due.class))
                         .list();
         if (due.isEmpty()) {
             return;

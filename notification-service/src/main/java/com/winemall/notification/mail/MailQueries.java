@@ -6,6 +6,7 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.OrderId;
 import com.winemall.notification.content.MailKind;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.web.CachedValue;
 import com.winemall.starter.web.Paging;
 import java.time.Clock;
@@ -20,7 +21,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import org.springframework.jdbc.core.SimplePropertyRowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 import org.springframework.stereotype.Repository;
@@ -59,7 +59,7 @@ public class MailQueries {
                 .param("after", paging.after())
                 .param("size", paging.size())
                 .param("offset", paging.offset())
-                .query(new SimplePropertyRowMapper<>(MailSummary.class))
+                .query(RecordMapper.of(MailSummary.class))
                 .list();
     }
 
@@ -95,6 +95,21 @@ public class MailQueries {
                 .param("kinds", MailKind.NAMES.toArray(String[]::new))
                 .query(StoredContent.class)
                 .optional();
+    }
+
+    /// Returns the customer who was emailed about an order.
+    Optional<CustomerId> customerOf(OrderId order) {
+        return jdbc.sql(
+                        """
+                        select customer_id from mail
+                        where cause = :id::text and customer_id is not null
+                          and kind in ('ORDER_ACCEPTED', 'RESERVATION_SERVED', 'QUEUE_JOINED', 'ORDER_PAID')
+                        limit 1
+                        """)
+                .param("id", order.value())
+                .query(UUID.class)
+                .optional()
+                .map(CustomerId::new);
     }
 
     /// Returns whether a later mail has made this one untrue.

@@ -2,39 +2,26 @@ package com.winemall.notification.mail;
 
 import com.winemall.audit.order.MailTraceApi;
 import com.winemall.audit.order.OrderTrace;
-import com.winemall.contracts.CustomerId;
+import com.winemall.contracts.OrderId;
 import jakarta.annotation.security.RolesAllowed;
 import java.util.List;
 import java.util.UUID;
-import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.web.bind.annotation.RestController;
 
 @RestController
 class MailTraceController implements MailTraceApi {
 
-    private final JdbcClient jdbc;
+    private final MailQueries mails;
 
-    MailTraceController(JdbcClient jdbc) {
-        this.jdbc = jdbc;
+    MailTraceController(MailQueries mails) {
+        this.mails = mails;
     }
 
     @RolesAllowed("ADMIN")
     @Override
     public OrderTrace trace(UUID id) {
-        return jdbc.sql(
-                        """
-                        select customer_id from mail
-                        where cause = :id::text and customer_id is not null
-                          and kind in ('ORDER_ACCEPTED', 'RESERVATION_SERVED', 'QUEUE_JOINED', 'ORDER_PAID')
-                        limit 1
-                        """)
-                .param("id", id)
-                .query((row, _) ->
-                        new OrderTrace(
-                                new CustomerId(row.getObject("customer_id", UUID.class)),
-                                List.of(),
-                                null))
-                .optional()
+        return mails.customerOf(new OrderId(id))
+                .map(customer -> new OrderTrace(customer, List.of(), null))
                 .orElse(OrderTrace.NONE);
     }
 }

@@ -1,24 +1,21 @@
 package com.winemall.notification.reminder;
 
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
-import static com.winemall.starter.database.jdbc.SqlTimes.instant;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.SaleId;
-import com.winemall.notification.mail.MailId;
 import com.winemall.notification.reminder.ReminderPlan.Interested;
 import com.winemall.notification.reminder.ReminderPlan.Written;
 import com.winemall.starter.clients.api.SaleLookup;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.tokens.Grade;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 import tools.jackson.databind.json.JsonMapper;
@@ -85,15 +82,8 @@ public class Reminders {
     }
 
     List<Watched> watched() {
-        return jdbc.sql("select id, name, product_ids, last_opening from watched_release")
-                .query((row, _) ->
-                        new Watched(
-                                new SaleId(row.getObject("id", UUID.class)),
-                                row.getString("name"),
-                                Stream.of((UUID[]) row.getArray("product_ids").getArray())
-                                        .map(ProductId::new)
-                                        .toList(),
-                                instant(row, "last_opening")))
+        return jdbc.sql("select id, name, product_ids as wines, last_opening from watched_release")
+                .query(RecordMapper.of(Watched.class))
                 .list();
     }
 
@@ -168,7 +158,8 @@ public class Reminders {
     }
 
     List<Interested> interested(SaleId release, List<ProductId> wines) {
-        return jdbc.sql(
+        return jdbc
+                .sql(
                         """
                         select customer_id, since, grade, coalesce(groups, '{}') as groups, requested,
                                openings, wine
@@ -177,31 +168,17 @@ public class Reminders {
                                 .formatted(INTERESTED))
                 .param("release", release.value())
                 .param("wines", texts(wines, ProductId::value))
-                .query((row, _) -> readInterested(row))
-                .list();
-    }
-
-    private static Interested readInterested(ResultSet row) throws SQLException {
-        var since = instant(row, "since");
-        var grade = Grade.valueOf(row.getString("grade"));
-        var groups = Set.copyOf(List.of((UUID[]) row.getArray("groups").getArray()));
-        var json = row.getString("openings");
-        var seen = json == null ? null : List.of(JSON.readValue(json, SaleLookup.Opening[].class));
-        var wine = row.getObject("wine", UUID.class);
-        return new Interested(
-                customer(row),
-                since,
-                grade,
-                groups,
-                row.getBoolean("requested"),
-                seen == null ? null : SaleLookup.openingAmong(seen, grade, groups, since).at(),
-                wine == null ? null : new ProductId(wine));
+                .query(RecordMapper.of(InterestRow.class))
+                .list()
+                .stream()
+                .map(InterestRow::interested)
+                .toList();
     }
 
     List<Written> written(SaleId release) {
         return jdbc.sql(
                         """
-                        select id, customer_id, cause, created_at,
+                        select id, customer_id as customer, cause, created_at as at,
                                status in ('WAITING_FOR_ADDRESS', 'PENDING') as waiting,
                                status in ('SENDING', 'SENT', 'IN_DOUBT') as sent
                         from mail
@@ -209,19 +186,27 @@ public class Reminders {
                         order by created_at
                         """)
                 .param("prefix", ReminderPlan.causePrefix(release))
-                .query((row, _) ->
-                        new Written(
-                                new MailId(row.getObject("id", UUID.class)),
-                                customer(row),
-                                row.getString("cause"),
-                                row.getBoolean("waiting"),
-                                row.getBoolean("sent"),
-                                instant(row, "created_at")))
+                .query(RecordMapper.of(Written.class))
                 .list();
     }
 
-    private static CustomerId customer(ResultSet row) throws SQLException {
-        return new CustomerId(row.getObject("customer_id", UUID.class));
+    /// @param openings the release's openings when the customer requested the reminder
+    private record InterestRow(
+            CustomerId customerId,
+            Instant since,
+            Grade grade,
+            Set<UUID> groups,
+            boolean requested,
+            @Nullable List<SaleLookup.Opening> openings,
+            @Nullable ProductId wine) {
+
+        Interested interested() {
+            var seen =
+                    openings == null
+                            ? null
+                            : SaleLookup.openingAmong(openings, grade, groups, since).at();
+            return new Interested(customerId, since, grade, groups, requested, seen, wine);
+        }
     }
 
     /// A release as it was last seen.

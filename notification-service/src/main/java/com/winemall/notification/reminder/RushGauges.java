@@ -7,6 +7,7 @@ import com.winemall.notification.lookup.Lookups;
 import com.winemall.notification.mail.MailSettings;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.starter.clients.api.SaleLookup;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.jobs.PolledGauges;
 import com.winemall.starter.jobs.RetentionPolicy;
 import com.winemall.starter.jobs.RetentionPolicyProvider;
@@ -80,8 +81,7 @@ public class RushGauges implements RetentionPolicyProvider {
                                 where ends_at > ?
                                 """)
                         .param(utc(clock.instant()))
-                        .query((row, _) ->
-                                new Expected(row.getLong("releases"), row.getLong("customers")))
+                        .query(RecordMapper.of(Expected.class))
                         .single();
     }
 

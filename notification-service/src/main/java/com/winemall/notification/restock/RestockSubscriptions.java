@@ -3,18 +3,15 @@ package com.winemall.notification.restock;
 import static com.winemall.starter.database.jdbc.SqlArrays.ints;
 import static com.winemall.starter.database.jdbc.SqlArrays.longs;
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
-import static com.winemall.starter.database.jdbc.SqlTimes.instant;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.contracts.Language;
-import com.winemall.contracts.LocalizedText;
 import com.winemall.contracts.ProductId;
 import com.winemall.contracts.outcome.OrderOutcome.OrderCompleted;
 import com.winemall.contracts.product.ProductEvent.StockReplenished;
 import com.winemall.settings.Languages;
-import java.sql.ResultSet;
-import java.sql.SQLException;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Collection;
@@ -26,7 +23,6 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.springframework.jdbc.core.SimplePropertyRowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 import tools.jackson.databind.json.JsonMapper;
@@ -76,7 +72,7 @@ public class RestockSubscriptions {
                         where version > 0
                         """)
                 .param("products", ids)
-                .query(RestockSubscriptions::restock)
+                .query(RecordMapper.of(StockReplenished.class))
                 .list()
                 .stream()
                 .collect(Collectors.toMap(StockReplenished::productId, Function.identity()));
@@ -163,7 +159,7 @@ public class RestockSubscriptions {
                 .param("customers", texts(losses, LostSale::customerId))
                 .param("times", texts(losses, LostSale::orderedAt))
                 .param("mails", ints(losses, loss -> restocked.contains(loss) ? 1 : 0))
-                .query(new SimplePropertyRowMapper<>(LostSale.class))
+                .query(RecordMapper.of(LostSale.class))
                 .list();
     }
 
@@ -354,13 +350,4 @@ public class RestockSubscriptions {
     }
 
     private record Ordered(CustomerId customer, ProductId product, @Nullable Instant madeBefore) {}
-
-    private static StockReplenished restock(ResultSet row, int number) throws SQLException {
-        return new StockReplenished(
-                new ProductId(row.getObject("product_id", UUID.class)),
-                row.getLong("version"),
-                JsonMapper.shared().readValue(row.getString("title"), LocalizedText.class),
-                row.getInt("available"),
-                instant(row, "at"));
-    }
 }

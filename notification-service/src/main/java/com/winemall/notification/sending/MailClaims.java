@@ -16,6 +16,7 @@ import com.winemall.notification.mail.OutdatedMails;
 import com.winemall.notification.provider.SendResult;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.settings.Languages;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.jobs.RetentionPolicy;
 import com.winemall.starter.jobs.RetentionPolicyProvider;
 import java.sql.ResultSet;
@@ -26,7 +27,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import org.springframework.jdbc.core.SimplePropertyRowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
@@ -270,7 +270,7 @@ class MailClaims implements RetentionPolicyProvider {
                             returning m.id, m.kind, m.status)
                         select id, kind from changed where status = 'IN_DOUBT'
                         """)
-                .query(new SimplePropertyRowMapper<>(InDoubt.class))
+                .query(RecordMapper.of(InDoubt.class))
                 .list();
     }
 

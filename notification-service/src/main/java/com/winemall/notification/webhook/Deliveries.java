@@ -3,6 +3,7 @@ package com.winemall.notification.webhook;
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
+import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.jobs.RetentionPolicy;
 import com.winemall.starter.jobs.RetentionPolicyProvider;
 import com.winemall.starter.web.PageOf;
@@ -15,7 +16,6 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.RowMapper;
-import org.springframework.jdbc.core.SimplePropertyRowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
@@ -37,7 +37,7 @@ class Deliveries implements RetentionPolicyProvider {
             "where endpoint_id = :endpoint and (:status::text is null or status = :status)";
 
     private static final RowMapper<WebhookDelivery> DELIVERY =
-            new SimplePropertyRowMapper<>(WebhookDelivery.class);
+            RecordMapper.of(WebhookDelivery.class);
 
     private final JdbcClient jdbc;
     private final JsonMapper json;

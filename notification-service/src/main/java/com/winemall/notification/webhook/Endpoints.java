@@ -1,11 +1,11 @@
 package com.winemall.notification.webhook;
 
 import static com.winemall.starter.database.jdbc.SqlArrays.texts;
-import static com.winemall.starter.database.jdbc.SqlTimes.instantOrNull;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.notification.content.StaffMail.WebhookFailing;
 import com.winemall.settings.ServiceKeys;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.secret.SealedSecrets;
 import com.winemall.starter.secret.Secret;
 import java.net.URI;
@@ -169,7 +169,7 @@ class Endpoints {
                                              else last_result = 'GONE' end,
                                         false) as needs_attention,
                                case when paused_until > :now then paused_until end as paused_until,
-                               case when previous_until > :now then previous_until end as previous_until,
+                               case when previous_until > :now then previous_until end as previous_secret_until,
                                (select count(*) from webhook_delivery d
                                 where d.endpoint_id = e.id and d.status = 'PENDING') as pending
                         from webhook_endpoint e
@@ -177,26 +177,8 @@ class Endpoints {
                         """)
                 .param("now", utc(clock.instant()))
                 .param("failedLongAgo", utc(clock.instant().minus(REPORTED_AFTER)))
-                .query((row, _) -> endpoint(row))
+                .query(RecordMapper.of(WebhookEndpoint.class))
                 .list();
-    }
-
-    private static WebhookEndpoint endpoint(ResultSet row) throws SQLException {
-        var result = row.getString("last_result");
-        return new WebhookEndpoint(
-                row.getObject("id", UUID.class),
-                row.getString("name"),
-                row.getString("url"),
-                Stream.of((String[]) row.getArray("topics").getArray())
-                        .map(WebhookTopic::valueOf)
-                        .toList(),
-                row.getBoolean("active"),
-                row.getLong("pending"),
-                result == null ? null : Attempt.Result.valueOf(result),
-                instantOrNull(row, "paused_until"),
-                instantOrNull(row, "previous_until"),
-                instantOrNull(row, "failing_since"),
-                row.getBoolean("needs_attention"));
     }
 
     /// Leases endpoints that have due deliveries and do not pause.

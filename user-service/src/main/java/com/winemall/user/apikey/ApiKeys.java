@@ -1,11 +1,10 @@
 package com.winemall.user.apikey;
 
-import static com.winemall.starter.database.jdbc.SqlTimes.instant;
-import static com.winemall.starter.database.jdbc.SqlTimes.instantOrNull;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.SecurityChange;
 import com.winemall.starter.IdGenerator;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.database.jdbc.SqlArrays;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.secret.Sha256;
@@ -18,8 +17,6 @@ import com.winemall.user.member.Administrators;
 import com.winemall.user.member.Member;
 import com.winemall.user.member.SecurityChanges;
 import com.winemall.user.session.Revocations;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -125,7 +121,7 @@ public class ApiKeys {
                                 .formatted(COLUMNS, IS_VALID, condition))
                 .params(parameters)
                 .param("now", utc(clock.instant()))
-                .query((row, _) -> key(row))
+                .query(RecordMapper.of(ApiKey.class))
                 .list();
     }
 
@@ -152,7 +148,7 @@ public class ApiKeys {
                                 .formatted(IS_VALID, COLUMNS))
                 .param("now", utc(clock.instant()))
                 .param("hash", Sha256.of(key.value()))
-                .query((row, _) -> key(row))
+                .query(RecordMapper.of(ApiKey.class))
                 .optional();
     }
 
@@ -193,24 +189,11 @@ public class ApiKeys {
                         .param("after", paging.after())
                         .param("limit", paging.size())
                         .param("offset", paging.offset())
-                        .query((row, _) -> key(row))
+                        .query(RecordMapper.of(ApiKey.class))
                         .list();
         return PageOf.of(
                 page,
                 paging,
                 () -> jdbc.sql("select count(*) from api_key").query(Long.class).single());
-    }
-
-    private static ApiKey key(ResultSet row) throws SQLException {
-        return new ApiKey(
-                row.getObject("id", UUID.class),
-                row.getString("name"),
-                Stream.of((String[]) row.getArray("roles").getArray()).map(Role::valueOf).toList(),
-                instant(row, "created_at"),
-                row.getString("created_by"),
-                instantOrNull(row, "expires_at"),
-                instantOrNull(row, "last_used_at"),
-                instantOrNull(row, "revoked_at"),
-                row.getString("revoked_by"));
     }
 }

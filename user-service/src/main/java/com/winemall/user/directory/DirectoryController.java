@@ -6,8 +6,6 @@ import com.winemall.user.member.Members;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.RolesAllowed;
 import java.util.List;
-import java.util.UUID;
-import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.web.bind.annotation.RestController;
 
 /// The accounts in the console's list of customers. order-service puts that list together, because
@@ -17,11 +15,11 @@ import org.springframework.web.bind.annotation.RestController;
 class DirectoryController implements DirectoryApi {
 
     private final Members members;
-    private final JdbcClient jdbc;
+    private final DirectoryRepository directory;
 
-    DirectoryController(Members members, JdbcClient jdbc) {
+    DirectoryController(Members members, DirectoryRepository directory) {
         this.members = members;
-        this.jdbc = jdbc;
+        this.directory = directory;
     }
 
     @Operation(
@@ -34,37 +32,7 @@ class DirectoryController implements DirectoryApi {
     @RolesAllowed("SUPPORT")
     @Override
     public MatchingMembers matchingMembers(MemberFilter filter) {
-        var matching = "from member where " + condition(filter);
-        var order = Boolean.TRUE.equals(filter.byName()) ? "lower(name), id" : "id desc";
-        var ids =
-                jdbc.sql("select id " + matching + " order by " + order + " limit :limit::integer")
-                        .param("group", filter.group())
-                        .param("limit", filter.limit())
-                        .query((row, _) -> row.getObject("id", UUID.class))
-                        .list();
-        long total =
-                jdbc.sql("select count(*) " + matching)
-                        .param("group", filter.group())
-                        .query(Long.class)
-                        .single();
-        return new MatchingMembers(ids, total);
-    }
-
-    private static String condition(MemberFilter filter) {
-        var ofGroup =
-                filter.group() == null
-                        ? "true"
-                        : "group_ids <> '{}' and group_ids @> array[:group]";
-        if (filter.only() == null) {
-            return ofGroup;
-        }
-        return ofGroup
-                + " and "
-                + switch (filter.only()) {
-                    case CONSENTING -> Members.CONSENTS_TO_ADVERTISING;
-                    case NOT_CONSENTING -> "(" + Members.CONSENTS_TO_ADVERTISING + ") is not true";
-                    case UNCLAIMED -> "unclaimed";
-                };
+        return directory.matching(filter);
     }
 
     @Operation(summary = "Look up directory entries", description = "Accepts up to 100 IDs.")

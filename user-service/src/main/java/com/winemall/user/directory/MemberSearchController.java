@@ -25,11 +25,11 @@ class MemberSearchController implements MemberLookupApi {
     private static final int FOUND_MAX = 20;
 
     private final Members members;
-    private final MemberFinder finder;
+    private final DirectoryRepository directory;
 
-    MemberSearchController(Members members, MemberFinder finder) {
+    MemberSearchController(Members members, DirectoryRepository directory) {
         this.members = members;
-        this.finder = finder;
+        this.directory = directory;
     }
 
     /// Lets staff find a customer who has written to the shop, by the exact address.
@@ -56,7 +56,7 @@ class MemberSearchController implements MemberLookupApi {
     @RolesAllowed("SUPPORT")
     @GetMapping("/api/users/search")
     List<Profile> search(@Valid MemberSearch words) {
-        return finder.search(words.q(), FOUND_MAX).stream().map(Member::profile).toList();
+        return directory.search(words.q(), FOUND_MAX).stream().map(Member::profile).toList();
     }
 
     @Operation(

@@ -2,6 +2,7 @@ package com.winemall.user.group;
 
 import com.winemall.contracts.CustomerGroupId;
 import com.winemall.starter.IdGenerator;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.UserProblem;
 import com.winemall.user.member.Member;
@@ -17,7 +18,6 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
-import org.springframework.jdbc.core.SimplePropertyRowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
@@ -73,7 +73,7 @@ public class CustomerGroups {
                         group by customer_group.id order by lower(customer_group.name)
                         """
                                 .formatted(Members.CONSENTS_TO_ADVERTISING))
-                .query(new SimplePropertyRowMapper<>(CustomerGroup.class))
+                .query(RecordMapper.of(CustomerGroup.class))
                 .list();
     }
 
@@ -160,7 +160,7 @@ public class CustomerGroups {
                         where group_ids <> '{}' and group_ids @> array[:group] order by name, id
                         """)
                 .param("group", group.value())
-                .query(new SimplePropertyRowMapper<>(GroupMember.class))
+                .query(RecordMapper.of(GroupMember.class))
                 .list();
     }
 

@@ -3,6 +3,7 @@ package com.winemall.user.login;
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.CustomerId;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.secret.Sha256;
 import com.winemall.user.member.AccountDeletionListener;
 import com.winemall.user.member.Member;
@@ -13,7 +14,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import org.springframework.jdbc.core.SimplePropertyRowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -60,7 +60,7 @@ class ProviderLinks implements AccountDeletionListener {
                                 + IN_FORCE
                                 + "where member.id = ? order by linked_at")
                 .param(member.value())
-                .query(new SimplePropertyRowMapper<>(ProviderLink.class))
+                .query(RecordMapper.of(ProviderLink.class))
                 .list();
     }
 

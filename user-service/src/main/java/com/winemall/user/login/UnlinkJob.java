@@ -2,6 +2,7 @@ package com.winemall.user.login;
 
 import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
+import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.jobs.LeasedJob;
 import com.winemall.starter.web.ProblemException;
 import com.winemall.user.oidc.Providers;
@@ -14,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
-import org.springframework.jdbc.core.SimplePropertyRowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -66,7 +66,7 @@ class UnlinkJob extends LeasedJob<UnlinkJob.Unlink> {
                 .param("now", utc(now))
                 .param("until", utc(until))
                 .param("max", max)
-                .query(new SimplePropertyRowMapper<>(Unlink.class))
+                .query(RecordMapper.of(Unlink.class))
                 .list();
     }
 

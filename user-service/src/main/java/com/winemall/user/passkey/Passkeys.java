@@ -4,6 +4,7 @@ import static com.winemall.starter.database.jdbc.SqlTimes.utc;
 
 import com.winemall.contracts.CustomerId;
 import com.winemall.starter.IdGenerator;
+import com.winemall.starter.database.jdbc.RecordMapper;
 import com.winemall.starter.web.SecurityLog;
 import java.time.Clock;
 import java.time.Instant;
@@ -11,7 +12,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import org.springframework.jdbc.core.SimplePropertyRowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -39,20 +39,18 @@ public class Passkeys {
                         order by created_at, id
                         """)
                 .param("member", member.value())
-                .query(new SimplePropertyRowMapper<>(Passkey.class))
+                .query(RecordMapper.of(Passkey.class))
                 .list();
     }
 
     public Optional<Credential> find(String credentialId) {
         return jdbc.sql(
-                        "select customer_id, public_key, sign_count from passkey where credential_id = ?")
+                        """
+                        select customer_id as owner, credential_id as id, public_key, sign_count
+                        from passkey where credential_id = ?
+                        """)
                 .param(credentialId)
-                .query((row, _) ->
-                        new Credential(
-                                new CustomerId(row.getObject("customer_id", UUID.class)),
-                                credentialId,
-                                row.getBytes("public_key"),
-                                row.getLong("sign_count")))
+                .query(RecordMapper.of(Credential.class))
                 .optional();
     }
 

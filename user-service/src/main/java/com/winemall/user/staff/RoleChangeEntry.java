@@ -15,7 +15,7 @@ import java.util.UUID;
 /// Records which administrator has changed the role of a member. It is kept when either leaves.
 @Entity
 @Table(name = "role_change")
-@SuppressWarnings("UnusedVariable") // StaffController reads the columns with SQL.
+@SuppressWarnings("UnusedVariable") // StaffRepository reads the columns with SQL.
 public final class RoleChangeEntry extends EntityWithAssignedId<UUID> {
 
     @Id private UUID id;

@@ -1,7 +1,5 @@
 package com.winemall.user.staff;
 
-import static com.winemall.starter.database.jdbc.SqlTimes.utc;
-
 import com.winemall.contracts.CustomerId;
 import com.winemall.starter.secret.Secret;
 import com.winemall.starter.web.Caller;
@@ -16,17 +14,14 @@ import com.winemall.user.member.EmailAddress;
 import com.winemall.user.member.MailAddress;
 import com.winemall.user.password.Passwords;
 import com.winemall.user.secret.RandomToken;
+import com.winemall.user.staff.StaffMember.Status;
 import io.swagger.v3.oas.annotations.Operation;
 import jakarta.annotation.security.RolesAllowed;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
 import java.time.Clock;
-import java.time.Instant;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
-import org.springframework.jdbc.core.SimplePropertyRowMapper;
-import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -40,23 +35,16 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/api/staff")
 class StaffController {
 
-    private static final String STAFF =
-            """
-            from member
-            left join staff_invitation invitation
-                on invitation.customer_id = member.id and invitation.expires_at > :now
-            where (member.role <> 'CUSTOMER' or invitation.customer_id is not null)
-            """;
-
     private final StaffRoles roles;
     private final Passwords passwords;
-    private final JdbcClient jdbc;
+    private final StaffRepository repository;
     private final Clock clock;
 
-    StaffController(StaffRoles roles, Passwords passwords, JdbcClient jdbc, Clock clock) {
+    StaffController(
+            StaffRoles roles, Passwords passwords, StaffRepository repository, Clock clock) {
         this.roles = roles;
         this.passwords = passwords;
-        this.jdbc = jdbc;
+        this.repository = repository;
         this.clock = clock;
     }
 
@@ -67,33 +55,7 @@ class StaffController {
     @RolesAllowed("ADMIN")
     @GetMapping
     PageOf<StaffMember> staff(@Valid Paging paging) {
-        var now = utc(clock.instant());
-        var content =
-                jdbc.sql(
-                                """
-                                select member.id, member.email, member.name,
-                                       coalesce(invitation.role, member.role) as role,
-                                       case when invitation.role is null
-                                           then 'ACTIVE' else 'INVITED' end as status,
-                                       (select true
-                                        from second_factor
-                                        where customer_id = member.id and confirmed) as second_factor
-                                """
-                                        + STAFF
-                                        + """
-                                        and (cast(:after as uuid) is null or member.id > :after)
-                                        order by member.id
-                                        limit :limit offset :offset
-                                        """)
-                        .param("now", now)
-                        .param("after", paging.after())
-                        .param("limit", paging.size())
-                        .param("offset", paging.offset())
-                        .query(new SimplePropertyRowMapper<>(StaffMember.class))
-                        .list();
-        long total =
-                jdbc.sql("select count(*) " + STAFF).param("now", now).query(Long.class).single();
-        return PageOf.of(content, paging, total);
+        return repository.list(paging);
     }
 
     /// Newest first.
@@ -101,28 +63,7 @@ class StaffController {
     @RolesAllowed("ADMIN")
     @GetMapping("/changes")
     PageOf<RoleChange> changes(@Valid Paging paging) {
-        var content =
-                jdbc.sql(
-                                """
-                                select change.id, change.customer_id as member_id, member.email,
-                                       change.old_role as from, change.new_role as to,
-                                       change.changed_by, administrator.email as changed_by_email,
-                                       change.changed_at as at
-                                from role_change change
-                                left join member on member.id = change.customer_id
-                                left join member administrator
-                                    on administrator.id = change.changed_by
-                                where cast(:after as uuid) is null or change.id < :after
-                                order by change.id desc
-                                limit :limit offset :offset
-                                """)
-                        .param("after", paging.after())
-                        .param("limit", paging.size())
-                        .param("offset", paging.offset())
-                        .query(new SimplePropertyRowMapper<>(RoleChange.class))
-                        .list();
-        long total = jdbc.sql("select count(*) from role_change").query(Long.class).single();
-        return PageOf.of(content, paging, total);
+        return repository.roleChanges(paging);
     }
 
     @Operation(
@@ -210,47 +151,4 @@ class StaffController {
     ///
     /// @param token the token from the emailed link
     record Acceptance(@NotNull Secret token) {}
-
-    /// An active or invited staff member.
-    ///
-    /// @param id the user ID
-    /// @param email the email address
-    /// @param name the staff member's name
-    /// @param role the current or offered role
-    /// @param status whether the user is invited or active
-    /// @param secondFactor true in the staff list if two-factor authentication is enabled;
-    ///   otherwise absent
-    record StaffMember(
-            UUID id,
-            String email,
-            String name,
-            Role role,
-            Status status,
-            @Nullable Boolean secondFactor) {}
-
-    enum Status {
-        INVITED,
-        ACTIVE
-    }
-
-    /// An entry in the audit log of role changes.
-    ///
-    /// @param id the entry ID
-    /// @param memberId the ID of the affected user
-    /// @param email the user's email address; absent if the account was deleted
-    /// @param from the previous role
-    /// @param to the new role
-    /// @param changedBy the ID of the user who made the change
-    /// @param changedByEmail the email address of the user who made the change; absent if the
-    ///   account was deleted
-    /// @param at when the role changed
-    record RoleChange(
-            UUID id,
-            UUID memberId,
-            @Nullable String email,
-            Role from,
-            Role to,
-            UUID changedBy,
-            @Nullable String changedByEmail,
-            Instant at) {}
 }
