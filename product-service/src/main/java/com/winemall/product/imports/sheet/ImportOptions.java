@@ -55,7 +55,7 @@ public record ImportOptions(
         return cells;
     }
 
-    static ImportOptions ofWine(
+    public static ImportOptions ofWine(
             @Nullable String producer,
             @Nullable WineType type,
             @Nullable String country,
