@@ -142,6 +142,12 @@
                 <bundle entry="storefront"/>
                 <bundle entry="console"/>
                 <bundle entry="payment"/>
+                <!-- The local mall serves this page from the build directory, so it is never shipped. -->
+                <exec dir="src/main/web" executable="${esbuild}" failonerror="true">
+                  <arg line="faults=faults/index.tsx index=faults/index.html --loader:.html=copy"/>
+                  <arg line="--bundle --format=esm --target=es2022 --minify --charset=utf8 --log-level=warning"/>
+                  <arg value="--outdir=${project.build.directory}/faults"/>
+                </exec>
                 <copy todir="${bundle}">
                   <fileset dir="src/main/web" includes="common/page.html,*/paths.json"/>
                 </copy>

@@ -6,9 +6,6 @@ import paths from "./paths.json";
 import { areasIn, GROUPS, may, type Area, type Group } from "./staff";
 import { text } from "./text";
 
-/** The address of the page that simulates faults. Only the local mall has one. */
-const faultPanel = document.documentElement.dataset["faultPanel"];
-
 /** The areas that have no tab, each with the area whose main button leads to it. */
 const OPENED_FROM: Partial<Record<Area, Area>> = { newWine: "stock", customerImport: "customers" };
 
@@ -67,7 +64,6 @@ export function Tabs({ current }: Props) {
           {text.areas[area]}
         </a>
       ))}
-      {group === "machinery" && faultPanel && <a href={faultPanel}>{text.faultPanel}</a>}
     </nav>
   );
 }

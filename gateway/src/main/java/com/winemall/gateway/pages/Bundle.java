@@ -57,11 +57,12 @@ final class Bundle {
     private final Map<String, String> entryPoints = new HashMap<>();
     private final Map<String, Asset> assets = new HashMap<>();
 
-    /// @param settings attributes of the documents: see [PageSettings]
+    /// @param scripts additional tags for each document: see [PageSettings]
     /// @param files the lookup of a build output by file name
-    Bundle(String settings, Function<String, Resource> files) {
+    Bundle(String scripts, Function<String, Resource> files) {
         var template =
-                new String(read(files, "common/page.html"), UTF_8).replace("SETTINGS", settings);
+                new String(read(files, "common/page.html"), UTF_8)
+                        .replace("ASSETS", scripts + "ASSETS");
 
         for (var entryPoint : List.of(STOREFRONT, CONSOLE, PAYMENT)) {
             var outputs =

@@ -40,13 +40,13 @@ class PageRoutes {
 
     @Bean
     Supplier<Bundle> bundle(PageSettings settings) {
-        var attributes = settings.attributes();
+        var scripts = settings.scripts();
         var directory = settings.directory();
         if (directory != null) {
             return () ->
-                    new Bundle(attributes, name -> new FileSystemResource(directory.resolve(name)));
+                    new Bundle(scripts, name -> new FileSystemResource(directory.resolve(name)));
         }
-        var built = new Bundle(attributes, name -> new ClassPathResource("pages/" + name));
+        var built = new Bundle(scripts, name -> new ClassPathResource("pages/" + name));
         return () -> built;
     }
 
@@ -58,10 +58,14 @@ class PageRoutes {
     }
 
     @Bean
-    RouterFunction<ServerResponse> pages(HtmlDocuments documents) {
+    RouterFunction<ServerResponse> pages(HtmlDocuments documents, PageSettings settings) {
         var reading = methods(HttpMethod.GET, HttpMethod.HEAD);
-        return RouterFunctions.route()
-                .route(
+        var routes = RouterFunctions.route();
+        var bar = settings.localBar();
+        if (bar != null) {
+            routes.resource(path(PageSettings.LOCAL_BAR), new FileSystemResource(bar));
+        }
+        return routes.route(
                         reading.and(path("/console/barcodes/{digits:[0-9]{10}}")),
                         PageRoutes::barcode)
                 .route(

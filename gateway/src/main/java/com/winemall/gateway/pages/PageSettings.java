@@ -1,7 +1,6 @@
 package com.winemall.gateway.pages;
 
 import com.winemall.settings.Providers;
-import java.net.URI;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -14,12 +13,14 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 ///   unset, the bundled pages are served
 /// @param paymentOrigins the origins whose scripts and windows the pages `/pay/{id}` and
 ///   `/identify` may load, besides those of PortOne or Stripe themselves
-/// @param faultPanel the URL of the local mall's fault injection panel, which the console links to
+/// @param localBar the script of the local mall's navigation bar; unset in production
 @ConfigurationProperties("winemall.pages")
 record PageSettings(
         @Nullable Path directory,
         @DefaultValue List<String> paymentOrigins,
-        @Nullable URI faultPanel) {
+        @Nullable Path localBar) {
+
+    static final String LOCAL_BAR = "/local-bar.js";
 
     private static final List<String> PORTONE =
             List.of("https://cdn.portone.io", "https://checkout-service.prod.iamport.co");
@@ -44,8 +45,10 @@ record PageSettings(
         return origins;
     }
 
-    /// What the pages read from their document.
-    String attributes() {
-        return faultPanel == null ? "" : " data-fault-panel=\"%s\"".formatted(faultPanel);
+    /// Returns the script tags that each document has besides those of its bundle.
+    String scripts() {
+        return localBar == null
+                ? ""
+                : "<script type=\"module\" src=\"%s\"></script>".formatted(LOCAL_BAR);
     }
 }

@@ -6,6 +6,7 @@ import com.winemall.settings.Providers;
 import com.winemall.settings.Providers.Identification;
 import com.winemall.settings.Providers.Mail;
 import com.winemall.settings.Providers.Payments;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -26,6 +27,13 @@ class PageSettingsTest {
     void the_origins_of_a_payment_company_are_added_to_those_of_portone() {
         assertThat(origins(Payments.PORTONE, Identification.NONE, "https://pay.example"))
                 .contains("https://cdn.portone.io", "https://pay.example");
+    }
+
+    @Test
+    void documents_load_the_navigation_bar_only_if_the_local_mall_provides_it() {
+        assertThat(new PageSettings(null, List.of(), null).scripts()).isEmpty();
+        assertThat(new PageSettings(null, List.of(), Path.of("bar.js")).scripts())
+                .contains("/local-bar.js");
     }
 
     private static Set<String> origins(Payments payments, Identification agency, String... more) {

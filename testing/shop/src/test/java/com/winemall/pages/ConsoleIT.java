@@ -596,8 +596,6 @@ class ConsoleIT extends ConsoleTest {
                         saga + "/retry {\"reason\":\"restart\"}",
                         saga + "/pause {\"reason\":\"restart\"}",
                         saga + "/resume {\"reason\":\"restart\"}");
-        menu(page, "System").click();
-        assertThat(link("Faults")).hasAttribute("href", "http://localhost:8092");
     }
 
     @Test

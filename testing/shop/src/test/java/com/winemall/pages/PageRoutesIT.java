@@ -103,6 +103,15 @@ class PageRoutesIT {
                 .isEqualTo(404);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"/", "/console"})
+    void only_the_local_mall_has_its_navigation_bar(String path) throws Exception {
+        assertThat(text(get(path, "Accept", "text/html")))
+                .contains("/assets/")
+                .doesNotContain("local-bar");
+        assertThat(get("/local-bar.js", "Accept", "text/html").statusCode()).isEqualTo(404);
+    }
+
     /// A first visit may take 60 kB. The document, the answers of the API and all headers take the
     /// rest.
     @ParameterizedTest

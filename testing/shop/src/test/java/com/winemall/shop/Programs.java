@@ -119,7 +119,6 @@ final class Programs implements AutoCloseable {
 
         arguments.add("gateway:server.port=" + port("gateway"));
         arguments.add("gateway:winemall.metrics.port=0");
-        arguments.add("gateway:winemall.pages.fault-panel=http://localhost:8092");
         // Browser tests serve stand-ins for the scripts of these providers.
         arguments.add(
                 "gateway:winemall.pages.payment-origins=https://cdn.portone.io,https://js.stripe.com");

@@ -20,9 +20,9 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.awaitility.core.ConditionFactory;
 
-/// The real shop, as `./mall up --fresh` leaves it: the seven services with the sample wines and
-/// the sample release, and simulators of the outside providers. Tests use it through its gateway,
-/// and let its time pass.
+/// The real shop, like a new local mall without its sample orders and navigation bar: the seven
+/// services with the sample wines and the sample release, and simulators of the outside providers.
+/// Tests use it through its gateway, and let its time pass.
 public final class Shop implements AutoCloseable {
 
     /// Most results come within a second. This is for a busy machine.

@@ -67,8 +67,8 @@ class BuyingIT {
         page.getByLabel("Email address").fill(Addresses.ADMIN_EMAIL);
         page.getByLabel("Password").fill(Addresses.ADMIN_PASSWORD);
         click(page, "Log in");
-        page.locator(".menu a[href='/console/system']").click();
-        page.locator("a[href='%s']".formatted(Addresses.FAULT_PANEL)).click();
+        assertThat(page.locator(".menu a[href='/console/system']")).isVisible();
+        followBar(page, "Fault injection");
         assertThat(page.getByText(Pattern.compile("^Checked at "))).isVisible();
 
         click(page, "Kill: payment provider");
@@ -81,7 +81,25 @@ class BuyingIT {
                 .isVisible();
 
         assertThat(page.locator("#broken")).hasText("0");
-        assertThat(page.locator("dd").first()).hasText(Pattern.compile("[1-9]\\d*"));
+        assertThat(page.locator("#purchases dd").first()).hasText(Pattern.compile("[1-9]\\d*"));
+    }
+
+    @Test
+    @Tag("nightly")
+    void a_newcomer_follows_the_bar_and_sees_a_stock_rollback_without_logging_in(Page page) {
+        page.navigate(SHOP);
+        followBar(page, "Mailbox");
+        assertHeading(page, "Mailbox");
+        followBar(page, "Fault injection");
+
+        click(page, "Fail the coupon step");
+
+        assertThat(page.locator(".saga-sequence")).containsText("StockReleased");
+        assertThat(page.locator(".saga-sequence .compensation").first()).isVisible();
+    }
+
+    private static void followBar(Page page, String link) {
+        page.getByLabel("Local mall").getByText(link).click();
     }
 
     static void click(Page page, String button) {

@@ -8,6 +8,7 @@ import com.winemall.local.client.UnexpectedAnswer;
 import com.winemall.local.parts.Part;
 import com.winemall.local.parts.Parts;
 import com.winemall.local.parts.Settings;
+import com.winemall.local.wines.SampleOrders;
 import com.winemall.local.wines.SampleShop;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -18,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -27,8 +29,7 @@ import picocli.CommandLine.Spec;
 /// Starts all parts and returns when they are ready.
 @Command(
         name = "up",
-        description =
-                "Start all services and their infrastructure, with sample wines and a release.")
+        description = "Start all services and their infrastructure, with sample data.")
 public final class UpCommand implements Runnable {
 
     @Option(names = "--fresh", description = "Delete all data first.")
@@ -201,11 +202,27 @@ public final class UpCommand implements Runnable {
         if (Files.exists(done)) {
             return;
         }
-        try {
-            new SampleShop(context.mall(), context.adminToken(), Clock.systemUTC(), out).fill();
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            var shop = new SampleShop(context.mall(), context.adminToken(), Clock.systemUTC(), out);
+            // The first orders mostly wait for Kafka, so they run while the wines are loading.
+            threads.execute(() -> addOrders(new SampleOrders(context.mall(), shop::wineId), out));
+            shop.fill();
             Files.createFile(done);
         } catch (UnexpectedAnswer | UncheckedIOException | IOException e) {
             throw new Failure("Could not load all sample wines: " + e.getMessage());
+        }
+    }
+
+    /// Custom settings can reject the orders, which must not fail the start. A real payment
+    /// provider never gets them.
+    private static void addOrders(SampleOrders orders, PrintWriter out) {
+        var provider = System.getenv().getOrDefault("WINEMALL_PAYMENTS_PROVIDER_KIND", "SIMULATOR");
+        try {
+            if (provider.equalsIgnoreCase("SIMULATOR") && orders.place()) {
+                out.println("  sample orders placed, one of them with a coupon that fails");
+            }
+        } catch (UnexpectedAnswer | UncheckedIOException e) {
+            out.println("  could not place all sample orders: " + e.getMessage());
         }
     }
 
@@ -224,6 +241,8 @@ public final class UpCommand implements Runnable {
                   payments          http://localhost:%d/ledger
                   fault injection   %s
                   administrator     %s / %s
+
+                  See a stock rollback: open the fault injection page, and press "Fail the coupon step".
 
                   payment window: %s; next: ./mall status, ./mall demo, ./mall down
                 """,

@@ -2,18 +2,20 @@ package com.winemall.local.faults;
 
 import static java.util.stream.Collectors.toSet;
 
-import com.winemall.local.client.Addresses;
 import com.winemall.local.client.Customer;
 import com.winemall.local.client.Customers;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.Offers;
+import com.winemall.local.client.OrderRequest;
 import com.winemall.local.client.UnexpectedAnswer;
 import java.io.UncheckedIOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
@@ -30,7 +32,7 @@ final class Experiment {
     /// The open panel asks more often.
     private static final Duration OPEN_FOR = Duration.ofSeconds(15);
 
-    /// Shorter than the lifetime of an administrator's access token.
+    /// Shorter than the lifetime of a customer's access token.
     private static final Duration VISIT = Duration.ofMinutes(10);
 
     private static final int UNITS = 100;
@@ -45,6 +47,9 @@ final class Experiment {
         DECLINED,
         SOLD_OUT,
 
+        /// The order timed out during a long outage, or staff cancelled it.
+        CANCELLED,
+
         /// The order was accepted and is decided later.
         WAITING,
 
@@ -53,6 +58,7 @@ final class Experiment {
     }
 
     private final MallClient mall;
+    private final AdminTokenCache admin;
     private final Faults faults;
     private final Clock clock;
     private final BrokenRules rules = new BrokenRules();
@@ -60,7 +66,8 @@ final class Experiment {
     private volatile Instant openUntil = Instant.MIN;
     private @Nullable Visit visit;
 
-    Experiment(MallClient mall, Faults faults, Clock clock) {
+    Experiment(MallClient mall, AdminTokenCache admin, Faults faults, Clock clock) {
+        this.admin = admin;
         this.mall = mall;
         this.faults = faults;
         this.clock = clock;
@@ -69,7 +76,8 @@ final class Experiment {
     void start() {
         for (int number = 0; number < CUSTOMERS; number++) {
             int customer = number;
-            repeat(() -> purchases.merge(buy(customer), 1, Integer::sum), BETWEEN_PURCHASES);
+            Queue<OpenOrder> open = new ArrayDeque<>();
+            repeat(() -> buy(customer, open), BETWEEN_PURCHASES);
         }
         repeat(this::audit, BETWEEN_AUDITS);
     }
@@ -91,32 +99,64 @@ final class Experiment {
         return new Results(new TreeMap<>(purchases), rules.count());
     }
 
-    private PurchaseResult buy(int customer) {
+    /// Places an order whose coupon step fails, and returns its ID.
+    String failCouponStep() {
+        return place(0, OrderRequest.of(visit().wine(), 1).withUnknownCoupon()).id();
+    }
+
+    /// Orders even while earlier orders are pending, so that they pile up during an outage.
+    private void buy(int customer, Queue<OpenOrder> open) {
         try {
-            var visit = visit();
-            var token = visit.customers().get(customer).accessToken();
-            var line = Map.of("productId", visit.wine(), "quantity", 1);
-            var order =
-                    mall.post(
-                                    "/api/orders",
-                                    token,
-                                    Map.of("lines", List.of(line)),
-                                    Map.of("Prefer", "wait=10"))
-                            .expect(202)
-                            .body();
-            return switch (order.get("status").asString()) {
-                case "NOTPAYED" -> pay(token, order.get("id").asString());
-                case "STOCK_OUT" -> PurchaseResult.SOLD_OUT;
-                default -> PurchaseResult.WAITING;
-            };
+            settle(open);
+            open.add(place(customer, OrderRequest.of(visit().wine(), 1)));
+            count(PurchaseResult.WAITING, 1);
         } catch (UnexpectedAnswer | UncheckedIOException _) {
-            return PurchaseResult.FAILED;
+            count(PurchaseResult.FAILED, 1);
         }
     }
 
-    private PurchaseResult pay(String token, String order) {
+    private OpenOrder place(int customer, OrderRequest request) {
+        var token = visit().customers().get(customer).accessToken();
+        var order = mall.post("/api/orders", token, request).expect(202).body();
+        return new OpenOrder(order.get("id").asString(), token);
+    }
+
+    /// Settles a customer's orders, oldest first, until one is still pending.
+    private void settle(Queue<OpenOrder> open) {
+        while (!open.isEmpty()) {
+            var result = settle(open.element());
+            if (result == PurchaseResult.WAITING) {
+                return;
+            }
+            open.remove();
+            count(PurchaseResult.WAITING, -1);
+            count(result, 1);
+        }
+    }
+
+    private PurchaseResult settle(OpenOrder order) {
+        var response = mall.get(order.path(), order.token()).expect(200, 401);
+        if (response.status() == 401) {
+            // The token expired while the page was closed, and so did the unpaid order.
+            return PurchaseResult.CANCELLED;
+        }
+        return switch (response.body().get("status").asString()) {
+            case "PENDING" -> PurchaseResult.WAITING;
+            case "NOTPAYED" -> pay(order);
+            case "STOCK_OUT" -> PurchaseResult.SOLD_OUT;
+            case "CANCELLED", "TIMEOUT" -> PurchaseResult.CANCELLED;
+            // An earlier payment was accepted, but its response was lost.
+            default -> PurchaseResult.PAID;
+        };
+    }
+
+    private void count(PurchaseResult result, int change) {
+        purchases.merge(result, change, Integer::sum);
+    }
+
+    private PurchaseResult pay(OpenOrder order) {
         var card = faults.areCardsDeclined() ? "tok_declined" : "tok_ok";
-        var answer = mall.pay("/api/orders/" + order, token, card);
+        var answer = mall.pay(order.path(), order.token(), card);
         if (answer.status() == 402) {
             return PurchaseResult.DECLINED;
         }
@@ -127,7 +167,7 @@ final class Experiment {
     private void audit() {
         try {
             var failing =
-                    mall.get("/api/audit", visit().admin()).brokenRules().stream()
+                    mall.get("/api/audit", admin.get()).brokenRules().stream()
                             .map(check -> check.get("name").asString())
                             .collect(toSet());
             rules.add(failing, faults.areAllReady(), clock.instant());
@@ -141,21 +181,26 @@ final class Experiment {
         if (last != null && clock.instant().isBefore(last.until())) {
             return last;
         }
-        var admin = mall.login(Addresses.ADMIN_EMAIL, Addresses.ADMIN_PASSWORD);
-        var customers = Customers.make(CUSTOMERS, admin);
+        var customers = Customers.make(CUSTOMERS, admin.get());
         var wine =
                 last == null
-                        ? new Offers(mall, admin).wine("Unlucky Cuvée", UNITS, REORDERED)
+                        ? new Offers(mall, admin.get()).wine("Unlucky Cuvée", UNITS, REORDERED)
                         : last.wine();
-        var next = new Visit(clock.instant().plus(VISIT), admin, customers, wine);
+        var next = new Visit(clock.instant().plus(VISIT), customers, wine);
         visit = next;
         return next;
     }
 
     /// @param until the tokens are renewed
-    /// @param admin an administrator's access token
     /// @param wine what they buy
-    private record Visit(Instant until, String admin, List<Customer> customers, String wine) {}
+    private record Visit(Instant until, List<Customer> customers, String wine) {}
+
+    private record OpenOrder(String id, String token) {
+
+        String path() {
+            return "/api/orders/" + id;
+        }
+    }
 
     /// @param purchases how many ended how
     record Results(Map<PurchaseResult, Integer> purchases, BrokenRules.AuditCount audit) {}

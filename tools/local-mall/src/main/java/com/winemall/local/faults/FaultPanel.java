@@ -7,16 +7,16 @@ import com.sun.net.httpserver.HttpExchange;
 import com.winemall.local.client.Addresses;
 import com.winemall.local.client.MallClient;
 import com.winemall.local.client.UnexpectedAnswer;
-import com.winemall.local.faults.Experiment.Results;
-import com.winemall.local.faults.Faults.Target;
+import com.winemall.local.parts.LocalBar;
 import com.winemall.local.parts.MallHome;
 import com.winemall.local.parts.Settings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -25,11 +25,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Serves the page on which an administrator breaks the local mall, and its calls `GET /state` and
-/// `POST /KILL/kafka`, likewise for each other [Fault].
+/// Serves the fault injection page, which the `pages` module builds, and its endpoints. Watching
+/// sagas and placing orders need no login. `GET /state` and `POST /KILL/kafka`, likewise for each
+/// other [Fault], need an administrator's.
 ///
-/// Runs in a process of its own, so that it can start again what it has killed. It answers its own
-/// page only, and needs an administrator's login.
+/// Runs in its own process, so that it can restart what it has killed. It accepts requests from its
+/// own page only.
 final class FaultPanel {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
@@ -47,6 +48,10 @@ final class FaultPanel {
                             .map(Fault::name)
                             .collect(joining("|", "/(", ")/(.+)")));
 
+    /// The read-only endpoints of the saga view, which are proxied with the administrator's token.
+    private static final Pattern SAGA_VIEW =
+            Pattern.compile("/api/(orders/pending|sagas/summary|sagas/[0-9a-f-]{36})");
+
     /// Cookie with the access token of the console's login.
     private static final String CONSOLE_LOGIN = "access";
 
@@ -54,6 +59,8 @@ final class FaultPanel {
     private static final String OWN_LOGIN = "faults";
 
     private final MallClient mall;
+    private final AdminTokenCache admin;
+    private final Path page;
     private final int gatewayPort;
     private final Faults faults;
     private final Experiment experiment;
@@ -66,7 +73,9 @@ final class FaultPanel {
         this.gatewayPort = settings.port();
         this.mall = new MallClient(Addresses.gateway(settings));
         this.faults = new Faults(home);
-        this.experiment = new Experiment(mall, faults, Clock.systemUTC());
+        this.page = home.build().resolve("pages/target/faults");
+        this.admin = new AdminTokenCache(mall, Clock.systemUTC());
+        this.experiment = new Experiment(mall, admin, faults, Clock.systemUTC());
         this.hosts = Set.of("localhost:" + port, "127.0.0.1:" + port);
         experiment.start();
     }
@@ -99,21 +108,36 @@ final class FaultPanel {
         }
         var file = FILES.get(path);
         if (file != null) {
-            return new PanelResponse(200, file, read(path.equals("/") ? "/index.html" : path));
+            return new PanelResponse(
+                    200, file, read(path.equals("/") ? "index.html" : path.substring(1)));
         }
+        if (exchange.getRequestMethod().equals("GET") && SAGA_VIEW.matcher(path).matches()) {
+            var response = mall.get(path, admin.get());
+            return PanelResponse.json(response.status(), response.body());
+        }
+        return switch (exchange.getRequestMethod() + " " + path) {
+            case "GET /local-bar.js" ->
+                    new PanelResponse(200, "text/javascript", LocalBar.script(gatewayPort));
+            case "POST /experiment" -> PanelResponse.json(200, experiment.look());
+            case "POST /coupon-failures" ->
+                    PanelResponse.json(202, Map.of("id", experiment.failCouponStep()));
+            default -> controlProcesses(exchange, path);
+        };
+    }
+
+    private PanelResponse controlProcesses(HttpExchange exchange, String path) {
         if (!isAdministrator(exchange)) {
             return PanelResponse.text(401, "" + gatewayPort);
         }
         if (path.equals("/state")) {
-            var state = new PanelState(faults.targets(), experiment.look());
-            return new PanelResponse(200, "application/json", JSON.writeValueAsString(state));
+            return PanelResponse.json(200, Map.of("processes", faults.targets()));
         }
         var injection = INJECTION.matcher(path);
         if (!exchange.getRequestMethod().equals("POST") || !injection.matches()) {
             return PanelResponse.text(404, "Page not found");
         }
         return faults.inject(Fault.valueOf(injection.group(1)), injection.group(2))
-                ? PanelResponse.text(200, "Done")
+                ? PanelResponse.json(200, Map.of())
                 : PanelResponse.text(409, "The process state has changed");
     }
 
@@ -163,17 +187,19 @@ final class FaultPanel {
         return HexFormat.of().formatHex(bytes);
     }
 
-    private static String read(String file) {
-        try (var content = FaultPanel.class.getResourceAsStream("/faults" + file)) {
-            return new String(Objects.requireNonNull(content, file).readAllBytes(), UTF_8);
+    private String read(String file) {
+        try {
+            return Files.readString(page.resolve(file));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private record PanelState(List<Target> processes, Results results) {}
-
     private record PanelResponse(int status, String type, String body) {
+
+        static PanelResponse json(int status, Object body) {
+            return new PanelResponse(status, "application/json", JSON.writeValueAsString(body));
+        }
 
         static PanelResponse text(int status, String text) {
             return new PanelResponse(status, "text/plain", text);

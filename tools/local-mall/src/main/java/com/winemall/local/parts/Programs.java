@@ -94,6 +94,7 @@ final class Programs {
         var command = cached("simulators", simulatorsOptions());
         command.add(app(SIMULATORS).mainClass());
         command.add("--data=" + home.data());
+        command.add("--local-bar=" + LocalBar.write(home, settings.port()));
         command.addAll(List.of(arguments));
         return command;
     }
@@ -187,7 +188,7 @@ final class Programs {
             command.add("--winemall.shop.url=http://localhost:" + settings.port());
         }
         command.add("--winemall.instances.file=" + roster.file());
-        command.add("--winemall.pages.fault-panel=http://localhost:" + Parts.FAULT_PANEL_PORT);
+        command.add("--winemall.pages.local-bar=" + LocalBar.write(home, settings.port()));
         return command;
     }
 

@@ -75,6 +75,12 @@ public final class SampleShop {
         }
     }
 
+    /// Returns the ID of a sample wine, and adds the wine unless [#fill] already has.
+    public String wineId(String key) {
+        var wine = SampleWine.all().stream().filter(it -> it.key().equals(key)).findAny();
+        return add(wine.orElseThrow()).getValue();
+    }
+
     /// Returns the key of the wine with its id in the shop.
     private Map.Entry<String, String> add(SampleWine wine) {
         return Map.entry(

@@ -14,9 +14,11 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.UUID;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -36,16 +38,9 @@ class FaultPanelTest {
     @BeforeEach
     void start() throws IOException {
         gateway = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        gateway.createContext(
-                "/api/users/me",
-                exchange -> {
-                    var token = exchange.getRequestHeaders().getFirst("Authorization");
-                    var member = "{\"role\":\"%s\"}".formatted(token.substring("Bearer ".length()));
-                    try (exchange) {
-                        exchange.sendResponseHeaders(200, 0);
-                        exchange.getResponseBody().write(member.getBytes(StandardCharsets.UTF_8));
-                    }
-                });
+        stub("/api/users/me", token -> Map.of("role", token));
+        stub("/api/auth/login", _ -> Map.of("accessToken", "ADMIN"));
+        stub("/api/sagas", token -> Map.of("readBy", token));
         gateway.start();
         var home = new MallHome(directory, directory.resolve("mall"));
         var usual = Settings.DEFAULT;
@@ -68,7 +63,7 @@ class FaultPanelTest {
     }
 
     @Test
-    void only_administrators_see_and_break_anything() throws Exception {
+    void only_administrators_see_and_break_processes() throws Exception {
         var stranger = send(get("/state"));
         var customer = send(get("/state").header("Cookie", "session=1; access=CUSTOMER"));
         var administrator = send(get("/state").header("Cookie", "session=1; access=ADMIN"));
@@ -109,6 +104,47 @@ class FaultPanelTest {
 
         assertThat(own.body()).isEqualTo("The process state has changed");
         assertThat(other.statusCode()).isEqualTo(403);
+    }
+
+    @Test
+    void the_saga_view_needs_no_login_and_nothing_else_is_proxied() throws Exception {
+        var saga = "/api/sagas/" + UUID.randomUUID();
+
+        assertThat(send(get("/api/sagas/summary")).body()).isEqualTo("{\"readBy\":\"ADMIN\"}");
+        assertThat(send(get(saga)).statusCode()).isEqualTo(200);
+        assertThat(send(post(saga + "/pause")).statusCode()).isEqualTo(401);
+        assertThat(send(get("/api/users/me")).statusCode()).isEqualTo(401);
+    }
+
+    @Test
+    void other_sites_cannot_place_orders() throws Exception {
+        for (var path : List.of("/experiment", "/coupon-failures")) {
+            assertThat(send(get(path)).statusCode()).isEqualTo(401);
+            assertThat(send(post(path).setHeader("Origin", "https://example.com")).statusCode())
+                    .isEqualTo(403);
+        }
+    }
+
+    @Test
+    void the_navigation_bar_links_to_the_configured_port() throws Exception {
+        assertThat(send(get("/local-bar.js")).body())
+                .contains("'" + gateway.getAddress().getPort() + "'")
+                .doesNotContain("_PORT");
+    }
+
+    private void stub(String path, Function<String, Object> responseForToken) {
+        gateway.createContext(
+                path,
+                exchange -> {
+                    var header =
+                            String.valueOf(exchange.getRequestHeaders().getFirst("Authorization"));
+                    var response = responseForToken.apply(header.replace("Bearer ", ""));
+                    try (exchange) {
+                        exchange.sendResponseHeaders(200, 0);
+                        exchange.getResponseBody()
+                                .write(JsonMapper.shared().writeValueAsBytes(response));
+                    }
+                });
     }
 
     private HttpRequest.Builder get(String path) {

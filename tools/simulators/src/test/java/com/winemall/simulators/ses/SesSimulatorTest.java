@@ -266,6 +266,14 @@ class SesSimulatorTest {
     }
 
     @Test
+    void the_page_has_no_navigation_bar_outside_the_local_mall() {
+        var script = simulator.call("GET", "/local-bar.js");
+
+        assertThat(script.status()).isEqualTo(200);
+        assertThat(script.http().body()).isEmpty();
+    }
+
+    @Test
     void the_page_can_run_nothing_but_its_own_script() {
         var page = simulator.call("GET", "/");
         var script = simulator.call("GET", "/mailbox.js");

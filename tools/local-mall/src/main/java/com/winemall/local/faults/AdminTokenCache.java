@@ -1,0 +1,32 @@
+package com.winemall.local.faults;
+
+import com.winemall.local.client.Addresses;
+import com.winemall.local.client.MallClient;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+
+/// The access token of the local administrator, renewed before it expires.
+final class AdminTokenCache {
+
+    /// Shorter than the token's lifetime.
+    private static final Duration MAX_AGE = Duration.ofMinutes(10);
+
+    private final MallClient mall;
+    private final Clock clock;
+    private String token = "";
+    private Instant renewAt = Instant.MIN;
+
+    AdminTokenCache(MallClient mall, Clock clock) {
+        this.mall = mall;
+        this.clock = clock;
+    }
+
+    synchronized String get() {
+        if (clock.instant().isAfter(renewAt)) {
+            token = mall.login(Addresses.ADMIN_EMAIL, Addresses.ADMIN_PASSWORD);
+            renewAt = clock.instant().plus(MAX_AGE);
+        }
+        return token;
+    }
+}
