@@ -1,9 +1,9 @@
 package com.winemall.order.sales.core.shares;
 
 import com.winemall.order.sales.core.allocation.AllocationOrder;
-/// The result of a request for an order of an allocation.
 import com.winemall.order.sales.core.sale.SaleRefusal;
 
+/// The result of a request for an order of an allocation.
 public sealed interface AllocationOrderResult {
 
     record Placed(AllocationOrder draw) implements AllocationOrderResult {}
