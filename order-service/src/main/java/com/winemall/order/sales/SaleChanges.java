@@ -26,7 +26,6 @@ import com.winemall.order.sales.core.shares.LockedShare;
 import com.winemall.order.sales.core.shares.LockedShares;
 import com.winemall.settings.CurrentSettings;
 import com.winemall.starter.IdGenerator;
-import com.winemall.starter.jobs.PollingJob;
 import com.winemall.starter.messaging.Outgoing;
 import com.winemall.starter.messaging.outbox.Outbox;
 import java.time.Clock;
@@ -45,9 +44,9 @@ import org.springframework.transaction.annotation.Transactional;
 
 /// The one way to change sales: locks a sale or some of its shares, lets a rule of the core decide,
 /// and stores and announces the result with its orders and messages. It joins the transaction under
-/// way, if there is one. It is also the timer of sales.
+/// way, if there is one.
 @Component
-public class SaleChanges implements PollingJob {
+public class SaleChanges {
 
     private static final Logger log = LoggerFactory.getLogger(SaleChanges.class);
 
@@ -223,25 +222,10 @@ public class SaleChanges implements PollingJob {
         apply(lock(release), offer -> offer.item(release).closing().admissionsStored());
     }
 
-    @Override
-    public String jobName() {
-        return "sales";
-    }
-
-    /// Each transaction handles one sale, because a sale may place thousands of orders. It also
-    /// locks their customers, and the locks are taken in a consistent order only within one sale.
-    @Override
-    public int batchMax() {
-        return 1;
-    }
-
-    @Override
-    public String dueCondition() {
-        return "(select min(least(due_at, cancellation_due_at)) from sale) <= :now";
-    }
-
-    @Override
-    public int handleDue(int max) {
+    /// Takes the next step of one sale that is due, in the caller's transaction.
+    ///
+    /// @return the number of sales handled, 0 or 1
+    public int handleNextDue() {
         var due = sales.lockDue(clock.instant());
         due.ifPresent(offer -> apply(offer, LockedOffer::handleDue));
         return due.isPresent() ? 1 : 0;

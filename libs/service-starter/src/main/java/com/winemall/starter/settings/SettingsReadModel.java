@@ -21,14 +21,13 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 /// the service needs neither their owner nor Kafka to work or to start. Only one instance receives
 /// a change, and all instances therefore poll for a newer row every second. This class is
 /// thread-safe.
-public class SettingsReadModel extends LoadedAtStart implements CurrentSettings, PollingJob {
+public class SettingsReadModel extends LoadedAtStart implements CurrentSettings {
 
     private static final Logger log = LoggerFactory.getLogger(SettingsReadModel.class);
 
     private final JdbcClient jdbc;
     private final ShopSettings initial;
     private final AtomicReference<Known> known;
-    private final AtomicBoolean isFailing = new AtomicBoolean();
 
     SettingsReadModel(JdbcClient jdbc, Environment environment) {
         this.jdbc = jdbc;
@@ -91,41 +90,6 @@ public class SettingsReadModel extends LoadedAtStart implements CurrentSettings,
     Optional<String> documentAfter(long version) {
         var now = known.get();
         return Optional.ofNullable(now.document()).filter(_ -> now.settings().version() > version);
-    }
-
-    @Override
-    public String jobName() {
-        return "settings";
-    }
-
-    @Override
-    public Duration interval() {
-        return Duration.ofSeconds(1);
-    }
-
-    @Override
-    public boolean isTransactional() {
-        return false;
-    }
-
-    @Override
-    public String dueCondition() {
-        return "(select max(version) from shop_settings) > " + get().version();
-    }
-
-    @Override
-    public int handleDue(int max) {
-        try {
-            refresh();
-            isFailing.set(false);
-        } catch (DataAccessException e) {
-            if (!isFailing.getAndSet(true)) {
-                log.atWarn()
-                        .setCause(e)
-                        .log("shop settings not read; the last version stays in force");
-            }
-        }
-        return 0;
     }
 
     @Override
